@@ -10,6 +10,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +44,17 @@ public final class Callbacks {
     private final AtomicReference<@Nullable Worker> current = new AtomicReference<>();
 
     private final AtomicBoolean watches = new AtomicBoolean();
+
+    private final LongSupplier nanoTime;
+
+    /** Creates it without tasks. */
+    public Callbacks() {
+        this(System::nanoTime);
+    }
+
+    Callbacks(LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+    }
 
     /** Adds a task, to be run after the next {@link #wake}. */
     public void add(Runnable task) {
@@ -140,14 +152,14 @@ public final class Callbacks {
         private int inARow = IN_A_ROW_MAX;
 
         boolean isStuck() {
-            return runs && System.nanoTime() - begun > PATIENCE_NANOS;
+            return runs && nanoTime.getAsLong() - begun > PATIENCE_NANOS;
         }
 
         @Override
         public void run() {
             CallbackThread thread = (CallbackThread) Thread.currentThread();
             thread.runs = Callbacks.this;
-            begun = System.nanoTime();
+            begun = nanoTime.getAsLong();
             runs = true;
             try {
                 runAll();
@@ -160,7 +172,7 @@ public final class Callbacks {
             while (current.get() == this) {
                 Runnable task = next();
                 if (task != null) {
-                    begun = System.nanoTime();
+                    begun = nanoTime.getAsLong();
                     task.run();
                 } else if (current.compareAndSet(this, null)
                         // A task may have come while this worker still seemed to take it.

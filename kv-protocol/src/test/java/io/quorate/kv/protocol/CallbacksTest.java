@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -15,7 +16,10 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class CallbacksTest {
 
-    private final Callbacks callbacks = new Callbacks();
+    /** Time passes only when a task blocks, so a slow machine does not look like a blocked task. */
+    private final AtomicLong nanos = new AtomicLong();
+
+    private final Callbacks callbacks = new Callbacks(nanos::get);
 
     private void run(Runnable... tasks) {
         for (Runnable task : tasks) {
@@ -63,7 +67,7 @@ class CallbacksTest {
         CountDownLatch done = new CountDownLatch(1);
         run(
                 () -> {
-                    Callbacks.afterwards(after::countDown);
+                    assertThat(Callbacks.afterwards(after::countDown)).isTrue();
                     awaitAll(after);
                     done.countDown();
                 },
@@ -97,7 +101,8 @@ class CallbacksTest {
         assertThat(begunBefore.peek()).isEqualTo(1);
     }
 
-    private static void awaitAll(CountDownLatch latch) {
+    private void awaitAll(CountDownLatch latch) {
+        nanos.addAndGet(TimeUnit.SECONDS.toNanos(1));
         try {
             latch.await();
         } catch (InterruptedException e) {
