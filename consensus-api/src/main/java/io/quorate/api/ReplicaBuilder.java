@@ -25,6 +25,7 @@ public final class ReplicaBuilder {
     private Choice engine = new Choice(null, Map.of());
     private Choice transport = new Choice(null, Map.of());
     private Choice storage = new Choice(DURABLE, Map.of());
+    private EngineFactory factory = EngineProvider::create;
     private EngineLimits engineLimits = EngineLimits.DEFAULT;
     private TransportLimits transportLimits = TransportLimits.DEFAULT;
 
@@ -75,6 +76,12 @@ public final class ReplicaBuilder {
     /** The engine, with settings of its own; the others keep their defaults. */
     public ReplicaBuilder engine(String name, Map<String, String> settings) {
         engine = new Choice(name, settings);
+        return this;
+    }
+
+    /** The factory that creates the named engine; by default its provider does. */
+    public ReplicaBuilder engineFactory(EngineFactory engineFactory) {
+        factory = engineFactory;
         return this;
     }
 
@@ -161,13 +168,14 @@ public final class ReplicaBuilder {
         String name = engines.provider.name();
         Storage opened =
                 parts.add(
-                        storages.provider.open(
+                        factory.openStorage(
+                                storages.provider,
                                 new StorageContext(
                                         cluster, self, name, folder, storages.settings)));
         Transport connected =
                 parts.add(transports.provider.create(context(engines, transports, opened)));
         ConsensusEngine created =
-                parts.add(engines.provider.create(context(engines, connected, opened)));
+                parts.add(factory.create(engines.provider, context(engines, connected, opened)));
         listeners.forEach(created::addListener);
         created.start();
         connected.start();

@@ -24,6 +24,7 @@ import io.quorate.runtime.generation.EngineChange;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.Generation;
 import io.quorate.runtime.generation.SwitchableEngine;
+import io.quorate.runtime.generation.SwitchableEngineFactory;
 import io.quorate.testkit.engine.CommandList;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,7 +32,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
@@ -100,7 +100,7 @@ final class ChangingCluster implements AutoCloseable {
         StorageProvider storages = Providers.storages().named("wal");
         run(
                 id,
-                SwitchableEngine.openStorage(storages, storageContext(id)),
+                new SwitchableEngineFactory().openStorage(storages, storageContext(id)),
                 context -> SwitchableEngine.create(context, FIRST, enginesWithout(lacking)));
     }
 
@@ -150,19 +150,11 @@ final class ChangingCluster implements AutoCloseable {
     }
 
     private static Engines enginesWithout(Set<String> lacking) {
-        Engines all =
-                Engines.of(Providers.engines(), engine -> QUICK.getOrDefault(engine, Map.of()));
-        return new Engines() {
-            @Override
-            public Optional<EngineProvider> find(String engine) {
-                return lacking.contains(engine) ? Optional.empty() : all.find(engine);
-            }
-
-            @Override
-            public Map<String, String> settings(String engine) {
-                return all.settings(engine);
-            }
-        };
+        return new Engines(
+                Providers.engines().all().stream()
+                        .filter(engine -> !lacking.contains(engine.name()))
+                        .toList(),
+                engine -> QUICK.getOrDefault(engine, Map.of()));
     }
 
     private List<Member> members() {

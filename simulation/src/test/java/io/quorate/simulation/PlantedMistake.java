@@ -37,14 +37,17 @@ record PlantedMistake(String name, String file, String right, String wrong) {
                     .was("return GenerationMachine.isWhole(state.lastApplied(), generation);")
                     .is("return generation.number() > 0;"),
             in("Succession", "the generation before is given up at once")
-                    .was("if (hasSnapshot(present)) { tryTo(")
-                    .is("if (present.number() > 0) { tryTo("),
+                    .was("if (!hasSnapshot(present)) { takeSnapshot(")
+                    .is("if (present.number() == 0) { takeSnapshot("),
             in("Succession", "a generation counts before its storage is complete")
                     .was("site.lay(next); note(chain.followedBy(next));")
                     .is("note(chain.followedBy(next)); site.lay(next);"),
             in("Succession", "a node does not note that a generation has begun")
                     .was("note(chain.followedBy(next));")
                     .is("chain = chain.followedBy(next);"),
+            in("Succession", "a storage loses the name of its first engine")
+                    .was("note(chain);")
+                    .is(""),
             in("Succession", "two engines use one state")
                     .was("active().engine().close(); awaited = later;")
                     .is("awaited = later;"),
@@ -59,7 +62,7 @@ record PlantedMistake(String name, String file, String right, String wrong) {
             in("Site", "a snapshot that was received is replaced by an empty one")
                     .was("if (snapshots.current().isEmpty()) {")
                     .is("if (generation.start() > 0) {"),
-            in("Exchange", "a node agrees that has not completed the change before")
+            in("Preconditions", "a node agrees that has not completed the change before")
                     .was("if (!succession.isSettled()) {")
                     .is("if (succession.isBeginning()) {"),
             in("Exchange", "a node with another engine never learns of it")

@@ -2,9 +2,10 @@ package io.quorate.runtime.generation;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
-import io.quorate.api.Storage;
+import io.quorate.api.ConsensusException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What a node notes durably about the generations of its group. A node without a note is in the
@@ -44,18 +45,17 @@ record Chain(Generation present, List<Generation> formers) {
         return all().stream().anyMatch(generation -> generation.number() == number);
     }
 
-    static Chain of(Places places, Generation first) {
-        Storage storage = places.storage();
-        Bytes note = storage.note(places.note()).orElse(null);
-        if (note == null) {
-            return from(first);
-        }
+    /** Empty if the group has never changed its engine. */
+    static Optional<Chain> read(Places places) {
         try {
-            return decode(note);
+            return places.storage().note(places.note()).map(Chain::decode);
         } catch (IllegalArgumentException e) {
-            throw new ConsensusError.Corrupt("the note of generations", 0, e.getMessage() + "")
-                    .asException();
+            throw damaged(String.valueOf(e.getMessage()));
         }
+    }
+
+    static ConsensusException damaged(String how) {
+        return new ConsensusError.Corrupt("the note of generations", 0, how).asException();
     }
 
     void writeTo(Places places) {

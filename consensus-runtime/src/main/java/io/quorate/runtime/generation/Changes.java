@@ -5,6 +5,7 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.Member;
+import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
 import io.quorate.api.ProposalResult;
@@ -61,15 +62,14 @@ final class Changes {
             Optional<Member> leader = status.leader().flatMap(status.membership()::member);
             throw new ConsensusError.NotLeader(leader).asException();
         }
+        if (change.from().stream().anyMatch(from -> from != stage.generation().number())) {
+            throw Inquiry.refusal(change.engine(), whoCameFirst());
+        }
         if (exchange.inquiry() != null || proposed != null) {
             throw Inquiry.refusal(change.engine(), "another change is under way");
         }
         NodeId self = site.context().self();
-        TreeSet<NodeId> gone = new TreeSet<>(change.without());
-        if (gone.remove(self)) {
-            throw Inquiry.refusal(change.engine(), "node " + self + " is not gone: it was asked");
-        }
-        refuseIfAlive(change);
+        check(change, status.membership());
         int version =
                 site.engines()
                         .find(change.engine())
@@ -85,12 +85,27 @@ final class Changes {
                         change.settings(),
                         status.membership(),
                         Bytes.EMPTY);
-        Optional<String> problem = exchange.problem(question);
+        Optional<String> problem = new Preconditions(site, succession).lastingProblem(question);
         if (problem.isPresent()) {
             throw Inquiry.refusal(change.engine(), "node " + self + " " + problem.get());
         }
         Control.Question forOthers = question.with(site.beginning(question));
-        exchange.ask(new Inquiry(forOthers, self, gone, lanes.nanoTime(), outcome));
+        exchange.ask(new Inquiry(forOthers, change.without(), lanes.nanoTime(), outcome));
+    }
+
+    private void check(EngineChange change, Membership members) {
+        if (change.settings().containsKey(EngineSettings.PRIORITY)) {
+            throw Inquiry.refusal(change.engine(), "each node has its own priority; set it there");
+        }
+        for (NodeId node : new TreeSet<>(change.without())) {
+            if (!members.contains(node)) {
+                throw Inquiry.refusal(change.engine(), "node " + node + " is not a member");
+            }
+            if (node.equals(site.context().self())) {
+                throw Inquiry.refusal(change.engine(), "node " + node + " is not gone: it leads");
+            }
+        }
+        refuseIfAlive(change);
     }
 
     /** A build that cannot change its engine would take the end of the generation for a command. */
@@ -112,7 +127,10 @@ final class Changes {
         if (inquiry == null) {
             return;
         }
-        if (inquiry.isAnswered()) {
+        if (succession.active().generation().number() != inquiry.question.generation()) {
+            exchange.endInquiry();
+            inquiry.refuse(whoCameFirst());
+        } else if (inquiry.isAnswered()) {
             exchange.endInquiry();
             close(inquiry);
         } else if (inquiry.isLate(lanes.nanoTime())) {
@@ -123,11 +141,7 @@ final class Changes {
 
     private void close(Inquiry inquiry) {
         Control.Question question = inquiry.question;
-        if (succession.active().generation().number() != question.generation()) {
-            // The answers are about the generation before.
-            inquiry.refuse(whoCameFirst());
-            return;
-        }
+
         Seal.Close order = new Seal.Close(question.engine(), question.settings(), inquiry.asked);
         CompletableFuture<Generation> outcome = inquiry.outcome;
         proposed = outcome;

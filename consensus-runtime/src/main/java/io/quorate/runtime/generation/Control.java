@@ -41,8 +41,9 @@ sealed interface Control {
      * "Yes", or why not.
      *
      * @param problem empty for yes
+     * @param temporary whether the problem ends by itself
      */
-    record Answer(long id, String problem) implements Control {}
+    record Answer(long id, String problem, boolean temporary) implements Control {}
 
     /** "Where are you?" */
     record Where() implements Control {}
@@ -88,6 +89,7 @@ sealed interface Control {
                     } else if (this instanceof Answer answer) {
                         out.writeLong(answer.id);
                         out.writeUTF(answer.problem);
+                        out.writeBoolean(answer.temporary);
                     } else if (this instanceof Here here) {
                         Fields.generation(out, here.generation);
                         SnapshotInfo snapshot = here.snapshot;
@@ -129,7 +131,7 @@ sealed interface Control {
                             Fields.settings(in),
                             new Membership(in.readLong(), Fields.members(in)),
                             Fields.bytes(in));
-            case 1 -> new Answer(in.readLong(), in.readUTF());
+            case 1 -> new Answer(in.readLong(), in.readUTF(), in.readBoolean());
             case 2 -> new Where();
             case 3 -> new Here(Fields.generation(in), in.readBoolean() ? snapshot(in) : null);
             case 4 -> new Fetch(in.readLong(), in.readLong());

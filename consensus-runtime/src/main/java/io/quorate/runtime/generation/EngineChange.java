@@ -2,6 +2,7 @@ package io.quorate.runtime.generation;
 
 import io.quorate.api.NodeId;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 
 /**
@@ -12,8 +13,10 @@ import java.util.Set;
  *     all others from its own {@link Engines}
  * @param without members that are stopped or gone, and need not be asked. If one of them comes
  *     back, it joins by itself, provided that it has the engine
+ * @param from the generation that is to end; in any other the change is refused. Empty for any
  */
-public record EngineChange(String engine, Map<String, String> settings, Set<NodeId> without) {
+public record EngineChange(
+        String engine, Map<String, String> settings, Set<NodeId> without, OptionalInt from) {
 
     public EngineChange {
         settings = Map.copyOf(settings);
@@ -22,16 +25,21 @@ public record EngineChange(String engine, Map<String, String> settings, Set<Node
 
     /** A change to an engine with the settings that each node has for it. */
     public static EngineChange to(String engine) {
-        return new EngineChange(engine, Map.of(), Set.of());
+        return new EngineChange(engine, Map.of(), Set.of(), OptionalInt.empty());
     }
 
     /** The same change with these settings on every node. */
     public EngineChange with(Map<String, String> others) {
-        return new EngineChange(engine, others, without);
+        return new EngineChange(engine, others, without, from);
     }
 
     /** The same change although these members are gone. */
     public EngineChange without(Set<NodeId> gone) {
-        return new EngineChange(engine, settings, gone);
+        return new EngineChange(engine, settings, gone, from);
+    }
+
+    /** The same change, only from this generation: then it is safe to repeat. */
+    public EngineChange from(int generation) {
+        return new EngineChange(engine, settings, without, OptionalInt.of(generation));
     }
 }

@@ -2,19 +2,12 @@ package io.quorate.runtime.generation;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Channel;
-import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineContext;
-import io.quorate.api.EngineProvider;
 import io.quorate.api.Envelope;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
-import io.quorate.api.SettingProblem;
-import io.quorate.api.Settings;
 import io.quorate.api.SnapshotInfo;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -36,6 +29,7 @@ final class Exchange {
 
     private final Site site;
     private final Succession succession;
+    private final Preconditions preconditions;
     private final StateLender lender;
     private @Nullable Inquiry inquiry;
     private @Nullable StateFetch fetch;
@@ -46,7 +40,9 @@ final class Exchange {
     Exchange(Site site, Succession succession, long nowNanos) {
         this.site = site;
         this.succession = succession;
+        this.preconditions = new Preconditions(site, succession);
         this.leaderNanos = nowNanos;
+        this.askedNanos = nowNanos - LOST_NANOS;
         EngineContext context = site.context();
         long pending = context.limits().pendingBytesMax() / 64;
         int payload = context.transport().payloadBytesMax() - OVERHEAD_BYTES;
@@ -60,8 +56,8 @@ final class Exchange {
         return complaint;
     }
 
-    boolean isBusy() {
-        return inquiry != null || fetch != null;
+    boolean isFetching() {
+        return fetch != null;
     }
 
     void send(NodeId to, Control message) {
@@ -90,7 +86,7 @@ final class Exchange {
             return;
         }
         if (message instanceof Control.Question question) {
-            send(from, new Control.Answer(question.id(), problem(question).orElse("")));
+            send(from, preconditions.answer(question));
         } else if (message instanceof Control.Answer answer) {
             answered(from, answer);
         } else if (message instanceof Control.Where) {
@@ -128,65 +124,19 @@ final class Exchange {
         }
         if (answer.problem().isEmpty()) {
             present.agreed(from);
+        } else if (answer.temporary()) {
+            present.notYet(from, answer.problem());
         } else {
             inquiry = null;
             present.refuse("node " + from + " " + answer.problem());
         }
     }
 
-    /** Why this node could not change to another engine now. */
-    Optional<String> problem(Control.Question question) {
-        Generation present = succession.chain().present();
-        if (question.generation() != present.number()) {
-            return Optional.of(
-                    "is in "
-                            + present
-                            + ", not in generation "
-                            + question.generation()
-                            + "; try again later");
-        }
-        if (!succession.isSettled()) {
-            return Optional.of(
-                    "still completes the change before, until it has a snapshot of a state with a"
-                            + " newer write; try again later");
-        }
-        if (!site.places().storage().isRenamable()) {
-            return Optional.of("has a storage that cannot change its engine");
-        }
-        if (present.number() + 1 >= Places.GENERATIONS_MAX) {
-            return Optional.of("has changed its engine too often");
-        }
-        EngineProvider provider = site.engines().find(question.engine()).orElse(null);
-        if (provider == null) {
-            return Optional.of("has no engine '" + question.engine() + "' on its class path");
-        }
-        if (provider.protocolVersion() != question.protocolVersion()) {
-            return Optional.of(
-                    "has version "
-                            + provider.protocolVersion()
-                            + " of that engine's protocol, not "
-                            + question.protocolVersion());
-        }
-        return settingsProblem(provider, question);
-    }
-
-    private Optional<String> settingsProblem(EngineProvider provider, Control.Question question) {
-        try {
-            Settings settings = site.engines().settings(question.engine(), question.settings());
-            List<SettingProblem> problems = new ArrayList<>(provider.problems(settings));
-            problems.addAll(provider.problems(settings, question.members()));
-            SettingProblem.refuse(problems);
-            Bytes beginning = site.beginning(question);
-            succession.tryOut(question);
-            boolean agrees =
-                    question.beginning().isEmpty() || question.beginning().equals(beginning);
-            return agrees
-                    ? Optional.empty()
-                    : Optional.of(
-                            "has other settings for it, and would begin in another way; give those"
-                                    + " that must be the same, such as quorums, with the change");
-        } catch (ConsensusException e) {
-            return Optional.of("cannot use it: " + e.error().message());
+    private void put(NodeId to, Control.Question question) {
+        if (to.equals(site.context().self())) {
+            answered(to, preconditions.answer(question));
+        } else {
+            send(to, question);
         }
     }
 
@@ -196,7 +146,7 @@ final class Exchange {
     void act(boolean hasLeader, long nowNanos) {
         Inquiry asking = inquiry;
         if (asking != null) {
-            asking.askAgain(nowNanos, this::send);
+            asking.askAgain(nowNanos, node -> put(node, asking.question));
         }
         lender.endIdle(nowNanos);
         leaderNanos = hasLeader ? nowNanos : leaderNanos;
@@ -224,10 +174,20 @@ final class Exchange {
         others.forEach(node -> send(node, new Control.Where()));
     }
 
+    /** Tells the members that this node no longer needs their old engines. */
+    void announce(Generation begun) {
+        begun.members().members().stream()
+                .map(Member::id)
+                .filter(node -> !node.equals(site.context().self()))
+                .forEach(node -> send(node, new Control.Here(begun, null)));
+    }
+
     private void tellWhere(NodeId to) {
         Generation present = succession.chain().present();
         if (present.number() > 0) {
-            SnapshotInfo snapshot = site.places().snapshotOf(present).orElse(null);
+            // The old engine's log, while it is there, is the cheaper way to catch up.
+            boolean lends = succession.chain().formers().isEmpty();
+            SnapshotInfo snapshot = lends ? site.places().snapshotOf(present).orElse(null) : null;
             send(to, new Control.Here(present, snapshot));
         }
     }
@@ -235,6 +195,7 @@ final class Exchange {
     private void found(NodeId from, Control.Here here, long nowNanos) {
         Generation later = here.generation();
         SnapshotInfo snapshot = here.snapshot();
+        succession.reached(from, later.number());
         if (!isAhead(later) || snapshot == null || fetch != null) {
             return;
         }

@@ -129,7 +129,9 @@ final class GenerationMachine implements StateMachine {
         List<Bytes> results = new ArrayList<>(decisions.size());
         for (Decision decision : decisions) {
             if (Seal.isSeal(decision.command())) {
+                advanceTo(decision.position() - 1);
                 results.add(take(Seal.decode(decision.command()), decision.position()));
+                advanceTo(decision.position());
             } else if (isOpen()) {
                 results.addAll(applyToState(List.of(decision)));
             } else {
@@ -137,6 +139,13 @@ final class GenerationMachine implements StateMachine {
             }
         }
         return results;
+    }
+
+    /** The state reaches the same position at a seal, however the decisions were batched. */
+    private void advanceTo(long position) {
+        if (isOpen() && state.lastApplied() < position) {
+            state.skipTo(position);
+        }
     }
 
     private List<Bytes> applyToState(List<Decision> decisions) {

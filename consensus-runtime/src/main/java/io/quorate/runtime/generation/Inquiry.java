@@ -11,6 +11,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** Asks all members whether they could change to an engine. Nothing has changed before all can. */
 final class Inquiry {
@@ -18,15 +20,11 @@ final class Inquiry {
     static final long PATIENCE_NANOS = 5_000_000_000L;
     private static final long REPEAT_NANOS = 200_000_000L;
 
-    /** Sends messages to other nodes. */
-    interface Post {
-        void send(NodeId to, Control message);
-    }
-
     final Control.Question question;
     final List<NodeId> asked;
     final CompletableFuture<Generation> outcome;
     private final TreeSet<NodeId> silent;
+    private final Map<NodeId, String> temporaryProblems = new TreeMap<>();
     private final long deadlineNanos;
     private long nextNanos;
 
@@ -36,7 +34,6 @@ final class Inquiry {
      */
     Inquiry(
             Control.Question question,
-            NodeId self,
             Set<NodeId> gone,
             long nowNanos,
             CompletableFuture<Generation> outcome) {
@@ -45,7 +42,7 @@ final class Inquiry {
         this.asked = new ArrayList<>();
         question.members().members().forEach(member -> asked.add(member.id()));
         this.silent = new TreeSet<>(asked);
-        silent.remove(self);
+
         silent.removeAll(gone);
         this.deadlineNanos = nowNanos + PATIENCE_NANOS;
         this.nextNanos = nowNanos;
@@ -59,10 +56,10 @@ final class Inquiry {
         return nowNanos - deadlineNanos >= 0;
     }
 
-    void askAgain(long nowNanos, Post post) {
+    void askAgain(long nowNanos, Consumer<NodeId> ask) {
         if (nowNanos - nextNanos >= 0) {
             nextNanos = nowNanos + REPEAT_NANOS;
-            silent.forEach(node -> post.send(node, question));
+            List.copyOf(silent).forEach(ask);
         }
     }
 
@@ -71,23 +68,25 @@ final class Inquiry {
         silent.remove(node);
     }
 
-    /** The nodes that have not answered, each with the likely reason. */
+    /** A node cannot yet; it is asked again. */
+    void notYet(NodeId node, String problem) {
+        temporaryProblems.put(node, problem);
+    }
+
+    /** The nodes that have not agreed, each with the likely reason. */
     String whoIsSilent(List<PeerLink> links) {
-        Map<NodeId, PeerLink> byPeer = new TreeMap<>();
-        links.forEach(link -> byPeer.put(link.peer(), link));
-        List<String> reasons = new ArrayList<>();
-        for (NodeId node : silent) {
-            PeerLink link = byPeer.get(node);
-            boolean connected = link != null && link.connected();
-            reasons.add(
-                    "node "
-                            + node
-                            + (connected
-                                    ? " is connected and does not answer: it is of a build that"
-                                            + " cannot change its engine, or has no engine running"
-                                    : " cannot be reached"));
+        return silent.stream()
+                .map(node -> "node " + node + " " + whySilent(node, links))
+                .collect(Collectors.joining("; "));
+    }
+
+    private String whySilent(NodeId node, List<PeerLink> links) {
+        if (temporaryProblems.containsKey(node)) {
+            return temporaryProblems.get(node) + "; try again later";
         }
-        return String.join("; ", reasons);
+        return links.stream().anyMatch(link -> link.peer().equals(node) && link.connected())
+                ? "is connected and does not answer: it runs an older build, or hangs; upgrade or restart it"
+                : "cannot be reached; start it, or leave it out";
     }
 
     void refuse(String why) {

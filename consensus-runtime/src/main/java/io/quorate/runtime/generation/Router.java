@@ -10,6 +10,7 @@ import io.quorate.api.Transport;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.concurrent.locks.StampedLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +31,7 @@ final class Router implements EnvelopeListener {
     private final Consumer<Envelope> control;
 
     /** Replaced as a whole. */
-    private volatile TreeMap<Integer, EnvelopeListener> listeners = new TreeMap<>();
+    private volatile TreeMap<Integer, Route> listeners = new TreeMap<>();
 
     /**
      * By generation; guards itself. An engine may name peers while the transport waits for the end
@@ -57,9 +58,9 @@ final class Router implements EnvelopeListener {
     @Override
     public void onEnvelope(Channel channel, Envelope envelope) {
         int generation = envelope.generation();
-        EnvelopeListener listener = listeners.get(generation);
-        if (listener != null) {
-            listener.onEnvelope(channel, envelope);
+        Route route = listeners.get(generation);
+        if (route != null) {
+            route.deliver(channel, envelope);
         } else if (generation == CONTROL) {
             control.accept(envelope);
         } else if (generation > heardOf) {
@@ -70,7 +71,11 @@ final class Router implements EnvelopeListener {
     /** Changes only while the transport does not know this listener. */
     @Override
     public boolean isPrompt() {
-        return listeners.values().stream().allMatch(EnvelopeListener::isPrompt);
+        return arePrompt(listeners.values());
+    }
+
+    private static boolean arePrompt(Collection<Route> routes) {
+        return routes.stream().allMatch(route -> route.listener.isPrompt());
     }
 
     private void unlisten(int generation) {
@@ -82,23 +87,55 @@ final class Router implements EnvelopeListener {
         }
     }
 
-    /**
-     * Envelopes that arrive meanwhile are lost, as on a bad network. When this returns, no listener
-     * from before is being called.
-     */
+    /** When this returns, a listener that was removed is not being called. */
     private synchronized void change(int generation, @Nullable EnvelopeListener now) {
-        if (!listeners.isEmpty()) {
-            transport.unlisten(group);
-        }
-        TreeMap<Integer, EnvelopeListener> changed = new TreeMap<>(listeners);
-        if (now == null) {
-            changed.remove(generation);
-        } else if (changed.putIfAbsent(generation, now) != null) {
+        TreeMap<Integer, Route> changed = new TreeMap<>(listeners);
+        Route before =
+                now == null ? changed.remove(generation) : changed.put(generation, new Route(now));
+        if (before != null && now != null) {
             throw new IllegalStateException("generation " + generation + " has a listener");
         }
+        // Registering again loses envelopes, which the serving engine would have to repeat.
+        boolean stays =
+                !listeners.isEmpty()
+                        && !changed.isEmpty()
+                        && isPrompt() == arePrompt(changed.values());
+        if (!stays && !listeners.isEmpty()) {
+            transport.unlisten(group);
+        }
         listeners = changed;
-        if (!changed.isEmpty()) {
+        if (!stays && !changed.isEmpty()) {
             transport.listen(group, this);
+        }
+        if (before != null) {
+            before.close();
+        }
+    }
+
+    /** The way to the listener of one generation. */
+    private static final class Route {
+        private final EnvelopeListener listener;
+
+        /** Deliveries share it; closing takes it for good. */
+        private final StampedLock lock = new StampedLock();
+
+        Route(EnvelopeListener listener) {
+            this.listener = listener;
+        }
+
+        void deliver(Channel channel, Envelope envelope) {
+            long stamp = lock.tryReadLock();
+            if (stamp != 0) {
+                try {
+                    listener.onEnvelope(channel, envelope);
+                } finally {
+                    lock.unlockRead(stamp);
+                }
+            }
+        }
+
+        void close() {
+            lock.asWriteLock().lock();
         }
     }
 

@@ -54,6 +54,9 @@ sealed interface Seal {
      */
     record Reopen(long closedAt, String reason) implements Seal {}
 
+    /** Moves the state of an idle group into a new generation, so that it can take a snapshot. */
+    record Blank() implements Seal {}
+
     /** Whether a command is a seal. */
     static boolean isSeal(Bytes command) {
         // Most commands differ in the first byte.
@@ -79,6 +82,8 @@ sealed interface Seal {
                                 out.writeByte(3);
                                 out.writeLong(reopen.closedAt);
                                 out.writeUTF(reopen.reason);
+                            } else {
+                                out.writeByte(4);
                             }
                         }));
     }
@@ -99,6 +104,7 @@ sealed interface Seal {
             case 1 -> new Close(in.readUTF(), Fields.settings(in), Fields.nodes(in));
             case 2 -> new Open(in.readLong(), Fields.members(in), in.readLong(), in.readLong());
             case 3 -> new Reopen(in.readLong(), in.readUTF());
+            case 4 -> new Blank();
             default -> throw new IllegalArgumentException("a seal of kind " + kind);
         };
     }

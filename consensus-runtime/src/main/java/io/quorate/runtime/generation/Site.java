@@ -13,6 +13,7 @@ import io.quorate.api.SnapshotStore;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
  * What the engines of all generations on this node share, and how one is made.
@@ -26,6 +27,7 @@ record Site(EngineContext context, String first, Engines engines, Places places,
         return new Stage(
                 generation,
                 machine,
+                settings(generation),
                 provider(generation.engine()).create(contextOf(generation, machine)));
     }
 
@@ -47,21 +49,18 @@ record Site(EngineContext context, String first, Engines engines, Places places,
     }
 
     EngineProvider provider(String name) {
-        return engines.find(name)
-                .orElseThrow(
-                        () ->
-                                new ConsensusError.Invalid(
-                                                "the group is served by engine '"
-                                                        + name
-                                                        + "', and this node does not have it; add"
-                                                        + " its jar to the class path")
-                                        .asException());
+        return engines.needed(name);
     }
 
-    private Settings settings(Generation generation) {
-        return generation.number() == 0 && generation.engine().equals(first)
+    Settings settings(Generation generation) {
+        return generation.number() == 0
                 ? context.settings()
-                : engines.settings(generation.engine(), generation.settings());
+                : settings(generation.engine(), generation.settings());
+    }
+
+    Settings settings(String engine, Map<String, String> shared) {
+        return EngineSettings.of(
+                provider(engine), shared, engines, provider(first), context.settings());
     }
 
     /** A node that was added later is not among the members that a generation began with. */
@@ -84,7 +83,7 @@ record Site(EngineContext context, String first, Engines engines, Places places,
                         .beginning(
                                 1,
                                 question.members(),
-                                engines.settings(question.engine(), question.settings()));
+                                settings(question.engine(), question.settings()));
         return Fields.write(
                 out -> {
                     Fields.bytes(out, beginning.snapshotHeader());

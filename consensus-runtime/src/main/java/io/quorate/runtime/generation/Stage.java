@@ -9,6 +9,7 @@ import io.quorate.api.Membership;
 import io.quorate.api.ProposalResult;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
+import io.quorate.api.Settings;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -17,7 +18,11 @@ import java.util.concurrent.CompletionStage;
  * The engine of one generation on this node. Epochs and versions of the membership, which each
  * engine counts from its own beginning, grow from one generation to the next.
  */
-record Stage(Generation generation, GenerationMachine machine, ConsensusEngine engine) {
+record Stage(
+        Generation generation,
+        GenerationMachine machine,
+        Settings settings,
+        ConsensusEngine engine) {
 
     private static final ConsensusError NOT_LEADER = new ConsensusError.NotLeader(Optional.empty());
 

@@ -4,6 +4,7 @@ import io.quorate.api.NodeId;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore;
 import java.io.IOException;
+import java.util.function.BiConsumer;
 
 /** The reception of a snapshot with which this node joins a later generation. */
 final class StateFetch {
@@ -38,10 +39,10 @@ final class StateFetch {
     }
 
     /** Asks for the next piece, unless the answer to the last request may be on its way. */
-    void ask(long nowNanos, Inquiry.Post post) {
+    void ask(long nowNanos, BiConsumer<NodeId, Control> send) {
         if (nowNanos - askedNanos >= REPEAT_NANOS) {
             askedNanos = nowNanos;
-            post.send(from, new Control.Fetch(snapshot.position(), draft.size()));
+            send.accept(from, new Control.Fetch(snapshot.position(), draft.size()));
         }
     }
 

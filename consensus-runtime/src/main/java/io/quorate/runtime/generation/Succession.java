@@ -4,12 +4,15 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.Member;
+import io.quorate.api.NodeId;
 import io.quorate.api.StateMachine;
 import io.quorate.runtime.Invariant;
 import io.quorate.runtime.generation.GenerationMachine.Closing;
 import io.quorate.runtime.host.Lanes;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -25,15 +28,17 @@ import org.slf4j.LoggerFactory;
  */
 final class Succession implements GenerationMachine.Listener {
 
-    /** The engine that a storage belongs to once its group has changed engines. */
-    static final String CHANGED = "changed-engine";
-
     private static final Logger LOG = LoggerFactory.getLogger(Succession.class);
 
     /** How long a generation that is closed waits for its leader to open the next one. */
     private static final long PATIENCE_NANOS = 1_000_000_000L;
 
     private static final long SNAPSHOT_NANOS = 500_000_000L;
+
+    /**
+     * How long the old engine waits at least for members that have not begun the new generation.
+     */
+    private static final long GRACE_NANOS = 1_000_000_000L;
 
     /** What the succession needs of the engine around it. All are told on the lane. */
     interface Host {
@@ -64,6 +69,9 @@ final class Succession implements GenerationMachine.Listener {
     /** All engines that were started and not closed. */
     private final Set<Stage> running = ConcurrentHashMap.newKeySet();
 
+    /** The newest generation that each peer has reported. */
+    private final Map<NodeId, Integer> reached = new HashMap<>();
+
     private Chain chain;
 
     private @Nullable Stage active;
@@ -74,6 +82,7 @@ final class Succession implements GenerationMachine.Listener {
 
     private boolean isProposing;
     private boolean isSnapshotting;
+    private long servedNanos;
     private long closedNanos;
     private long snapshotNanos;
 
@@ -89,7 +98,7 @@ final class Succession implements GenerationMachine.Listener {
 
     /** Goes on where the last life of the node has ended. */
     void start() {
-        Chain noted = Chain.of(site.places(), chain.present());
+        Chain noted = Chain.read(site.places()).orElse(chain);
         chain = noted;
         Generation present = noted.present();
         // If the state was set back, an engine before knows what it lacks.
@@ -138,6 +147,9 @@ final class Succession implements GenerationMachine.Listener {
         former = active;
         active = stage;
         isProposing = false;
+        isSnapshotting = false;
+        servedNanos = lanes.nanoTime();
+        snapshotNanos = servedNanos - SNAPSHOT_NANOS;
         host.serves(stage);
     }
 
@@ -152,6 +164,11 @@ final class Succession implements GenerationMachine.Listener {
     /** Whether the present generation is complete here, and nothing is left of the one before. */
     boolean isSettled() {
         return chain.formers().isEmpty() && awaited == null && active().machine().isOpen();
+    }
+
+    /** A peer takes part in this generation. */
+    void reached(NodeId peer, int generation) {
+        reached.merge(peer, generation, Math::max);
     }
 
     /** Whether the next generation is about to begin. */
@@ -188,26 +205,6 @@ final class Succession implements GenerationMachine.Listener {
                 });
     }
 
-    /**
-     * Makes the engine that is asked for, and does not start it.
-     *
-     * @throws ConsensusException if it cannot be made
-     */
-    void tryOut(Control.Question question) {
-        Generation asked =
-                new Generation(
-                        question.generation() + 1,
-                        question.engine(),
-                        question.settings(),
-                        question.members(),
-                        1,
-                        0,
-                        0,
-                        0,
-                        site.first());
-        site.stage(asked, new GenerationMachine(state, asked, this, 0)).engine().close();
-    }
-
     // ---- the steps, each of which may be tried again ----
 
     /** Does what is due. */
@@ -218,11 +215,6 @@ final class Succession implements GenerationMachine.Listener {
             end();
             settle();
         }
-    }
-
-    /** Whether something is to be done soon. */
-    boolean isBusy() {
-        return !isSettled();
     }
 
     /** Proposes the end of a generation that is closed. */
@@ -239,10 +231,14 @@ final class Succession implements GenerationMachine.Listener {
         if (!isRecent || !(status.leading() || isDue)) {
             return;
         }
-        isProposing = true;
         closedNanos = lanes.nanoTime();
+        propose(stage, ending(closing, status));
+    }
+
+    private void propose(Stage stage, Seal seal) {
+        isProposing = true;
         stage.engine()
-                .propose(ending(closing, status).encode())
+                .propose(seal.encode())
                 .whenComplete((result, failure) -> lanes.loop(() -> isProposing = false));
     }
 
@@ -269,7 +265,7 @@ final class Succession implements GenerationMachine.Listener {
                     boolean isFirst = !chain.has(next.number());
                     boolean leads = active().engine().status().leading();
                     if (isFirst) {
-                        site.places().storage().rename(CHANGED);
+                        claimStorage();
                         site.lay(next);
                         note(chain.followedBy(next));
                     }
@@ -309,7 +305,9 @@ final class Succession implements GenerationMachine.Listener {
         if (formers.isEmpty() || active().generation().number() != present.number()) {
             return;
         }
-        if (hasSnapshot(present)) {
+        if (!hasSnapshot(present)) {
+            takeSnapshot(active());
+        } else if (haveAllBegun(present) || lanes.nanoTime() - servedNanos > GRACE_NANOS) {
             tryTo(
                     "give up " + formers,
                     () -> {
@@ -318,12 +316,29 @@ final class Succession implements GenerationMachine.Listener {
                         former = null;
                         lanes.background(() -> formers.forEach(one -> release(one.number())));
                     });
-        } else if (!isSnapshotting && lanes.nanoTime() - snapshotNanos > SNAPSHOT_NANOS) {
+        }
+    }
+
+    private boolean haveAllBegun(Generation present) {
+        return present.members().members().stream()
+                .map(Member::id)
+                .filter(node -> !node.equals(site.context().self()))
+                .allMatch(node -> reached.getOrDefault(node, 0) >= present.number());
+    }
+
+    private void takeSnapshot(Stage stage) {
+        if (isSnapshotting || lanes.nanoTime() - snapshotNanos < SNAPSHOT_NANOS) {
+            return;
+        }
+        EngineStatus status = stage.engine().status();
+        if (status.applied() > stage.generation().start()) {
             isSnapshotting = true;
             snapshotNanos = lanes.nanoTime();
-            active().engine()
+            stage.engine()
                     .snapshot()
                     .whenComplete((done, why) -> lanes.loop(() -> isSnapshotting = false));
+        } else if (status.leading() && !isProposing) {
+            propose(stage, new Seal.Blank());
         }
     }
 
@@ -336,7 +351,7 @@ final class Succession implements GenerationMachine.Listener {
                 "join " + later,
                 () -> {
                     if (chain.present().number() != later.number()) {
-                        site.places().storage().rename(CHANGED);
+                        claimStorage();
                         site.lay(later);
                     }
                     note(Chain.from(later));
@@ -346,6 +361,14 @@ final class Succession implements GenerationMachine.Listener {
                     awaited = later;
                 });
         host.look();
+    }
+
+    /** Keeps older builds out. The name of the first engine moves into the note before. */
+    private void claimStorage() {
+        if (chain.present().number() == 0) {
+            note(chain);
+            site.places().storage().rename(StoredGroup.CHANGED);
+        }
     }
 
     private void note(Chain next) {
@@ -369,6 +392,8 @@ final class Succession implements GenerationMachine.Listener {
             } else {
                 host.failed(e.error());
             }
+        } catch (RuntimeException | LinkageError e) {
+            host.failed(new ConsensusError.InvariantBroken("cannot " + what + ": " + e));
         }
     }
 

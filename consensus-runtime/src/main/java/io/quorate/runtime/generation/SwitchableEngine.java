@@ -11,7 +11,6 @@ import io.quorate.api.EngineListener;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.EngineStatus.Health;
 import io.quorate.api.Envelope;
-import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeId;
@@ -19,9 +18,8 @@ import io.quorate.api.ProposalResult;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
 import io.quorate.api.SettingProblem;
-import io.quorate.api.Storage;
-import io.quorate.api.StorageContext;
-import io.quorate.api.StorageProvider;
+import io.quorate.api.Settings;
+import io.quorate.api.SnapshotStore;
 import io.quorate.runtime.host.Lanes;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +31,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -70,6 +67,7 @@ public final class SwitchableEngine implements ConsensusEngine {
     private final CountDownLatch startEnded = new CountDownLatch(1);
 
     private volatile @Nullable Stage serving;
+    private volatile ChangeStep step = ChangeStep.NONE;
     private volatile @Nullable ConsensusError failure;
     private boolean started;
     private boolean closed;
@@ -102,9 +100,8 @@ public final class SwitchableEngine implements ConsensusEngine {
      * Makes an engine, not yet running.
      *
      * @param context as for the first engine itself, with its settings. Its storage was opened by
-     *     {@link #openStorage}
-     * @param first the name of the engine that the group begins with, the same on every node. It
-     *     does not matter any more once the group has changed its engine
+     *     {@link StoredGroup#open}
+     * @param first its {@link StoredGroup#firstEngine}, the same on every node
      * @param engines all engines that the node has
      */
     public static SwitchableEngine create(EngineContext context, String first, Engines engines) {
@@ -116,59 +113,6 @@ public final class SwitchableEngine implements ConsensusEngine {
     public static SwitchableEngine onLanes(
             EngineContext context, String first, Engines engines, Lanes lanes) {
         return new SwitchableEngine(context, first, engines, lanes);
-    }
-
-    /**
-     * Opens the storage of a node whose group may have changed its engine.
-     *
-     * @param context names the engine that the group begins with
-     * @throws ConsensusException as {@link StorageProvider#open} does
-     */
-    public static Storage openStorage(StorageProvider provider, StorageContext context) {
-        return openStorage(
-                context.engine(),
-                engine ->
-                        provider.open(
-                                new StorageContext(
-                                        context.cluster(),
-                                        context.node(),
-                                        engine,
-                                        context.directory(),
-                                        context.settings())));
-    }
-
-    /**
-     * Opens the storage of a node whose group may have changed its engine.
-     *
-     * @param first the engine that the group begins with
-     * @param opening opens the storage for the engine of a name, and refuses it with {@link
-     *     ConsensusError.Mismatch} if it belongs to another one
-     */
-    public static Storage openStorage(String first, Function<String, Storage> opening) {
-        try {
-            return opening.apply(first);
-        } catch (ConsensusException e) {
-            boolean isChanged =
-                    e.error() instanceof ConsensusError.Mismatch mismatch
-                            && mismatch.actual().equals(Succession.CHANGED);
-            if (!isChanged) {
-                throw e;
-            }
-            return opening.apply(Succession.CHANGED);
-        }
-    }
-
-    /**
-     * The name by which nodes of a group introduce themselves: that of the engine that the group
-     * began with. For the {@link io.quorate.api.Handshake} of the node's transport.
-     *
-     * @param configured the engine that a group without history begins with
-     */
-    public static String origin(Storage storage, int group, String configured) {
-        Membership unused = Membership.initial(List.of(Member.voter(NodeId.of(1), "unused")));
-        return Chain.of(new Places(storage, group), Generation.first(configured, unused))
-                .present()
-                .origin();
     }
 
     /**
@@ -200,6 +144,26 @@ public final class SwitchableEngine implements ConsensusEngine {
     /** The generation that serves the group on this node; empty before the start. */
     public Optional<Generation> generation() {
         return Optional.ofNullable(serving).map(Stage::generation);
+    }
+
+    /** How far a change has come on this node. Ask for the {@link #generation} first. */
+    public ChangeStep step() {
+        Stage stage = serving;
+        return stage == null || stage.machine().isOpen() ? step : ChangeStep.SEALED;
+    }
+
+    /** The settings of the engine that serves. */
+    public Settings settings() {
+        Stage stage = serving;
+        return stage == null ? site.context().settings() : stage.settings();
+    }
+
+    /**
+     * The snapshots of a generation. One at its {@link Generation#start}, and one of a generation
+     * that has ended, may be an empty placeholder.
+     */
+    public SnapshotStore snapshots(Generation generation) {
+        return site.places().snapshots(generation);
     }
 
     // ---- the engine ----
@@ -284,6 +248,22 @@ public final class SwitchableEngine implements ConsensusEngine {
         return stage == null || failure != null
                 ? CompletableFuture.failedStage(whyIdle().asException())
                 : stage.engine().transferLeadership(target);
+    }
+
+    @Override
+    public CompletionStage<Boolean> handOver() {
+        Stage stage = serving;
+        return stage == null || failure != null
+                ? CompletableFuture.completedStage(false)
+                : stage.engine().handOver();
+    }
+
+    @Override
+    public void campaign() {
+        Stage stage = serving;
+        if (stage != null) {
+            stage.engine().campaign();
+        }
     }
 
     @Override
@@ -402,15 +382,28 @@ public final class SwitchableEngine implements ConsensusEngine {
         succession.act();
         exchange.act(stage.engine().status().leader().isPresent(), lanes.nanoTime());
         changes.act();
-        boolean isBusy = succession.isBusy() || exchange.isBusy();
+        step = presentStep();
         long plan = ++plans;
         lanes.loopAfter(
-                isBusy ? BUSY_NANOS : IDLE_NANOS,
+                step == ChangeStep.NONE ? IDLE_NANOS : BUSY_NANOS,
                 () -> {
                     if (plan == plans) {
                         look();
                     }
                 });
+    }
+
+    private ChangeStep presentStep() {
+        if (exchange.isFetching()) {
+            return ChangeStep.FETCHING;
+        }
+        if (succession.isBeginning() || !succession.active().machine().isOpen()) {
+            return ChangeStep.SEALED;
+        }
+        if (!succession.isSettled()) {
+            return ChangeStep.COMPLETING;
+        }
+        return exchange.inquiry() == null ? ChangeStep.NONE : ChangeStep.ASKING;
     }
 
     private void pass(EngineEvent event) {
@@ -444,15 +437,22 @@ public final class SwitchableEngine implements ConsensusEngine {
                     .addListener(
                             event -> {
                                 Stage now = serving;
-                                if (now == null || now.engine() == stage.engine()) {
+                                if (now == null || isNews(event, stage, now)) {
                                     pass(stage.counted(event));
                                 }
                             });
         }
 
+        /** The replica has started once, and an engine that only helps others is not heard. */
+        private boolean isNews(EngineEvent event, Stage from, Stage now) {
+            int ahead = from.generation().number() - now.generation().number();
+            return ahead == 0 || (ahead > 0 && event.kind() != EngineEvent.Kind.STARTED);
+        }
+
         @Override
         public void serves(Stage stage) {
             Stage before = serving;
+            step = presentStep();
             synchronized (counted) {
                 if (before != null) {
                     before.engine()
@@ -463,6 +463,7 @@ public final class SwitchableEngine implements ConsensusEngine {
             }
             if (before != null) {
                 say(EngineEvent.Kind.PROTOCOL, "served by " + stage.generation());
+                exchange.announce(stage.generation());
                 changes.begun(stage.generation());
             }
         }

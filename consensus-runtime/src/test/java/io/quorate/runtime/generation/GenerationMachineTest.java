@@ -47,6 +47,25 @@ class GenerationMachineTest {
     }
 
     @Test
+    void stateReachesThePositionBeforeTheEndThoughNoCommandIsThere() {
+        apply(5, CLOSE.encode());
+
+        assertThat(state.position).isEqualTo(4);
+    }
+
+    @Test
+    void blankSealMovesOnlyAStateThatIsOpen() {
+        Bytes blank = new Seal.Blank().encode();
+
+        apply(1, blank);
+        assertThat(state.position).isEqualTo(1);
+
+        apply(2, CLOSE.encode(), blank);
+        assertThat(state.position).isEqualTo(1);
+        assertThat(state.commands).isEmpty();
+    }
+
+    @Test
     void onlyTheFirstEndCounts() {
         apply(1, Bytes.utf8("a"), CLOSE.encode());
         apply(3, open(1), open(2), open(2), CLOSE.encode(), Bytes.utf8("b"));

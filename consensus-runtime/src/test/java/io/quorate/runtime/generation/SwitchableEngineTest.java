@@ -71,26 +71,20 @@ class SwitchableEngineTest {
     private void begin() {
         MemoryStorageProvider storages = new MemoryStorageProvider();
         storage =
-                SwitchableEngine.openStorage(
-                        storages,
-                        new StorageContext(
-                                CLUSTER, SELF, "first", directory, Settings.defaults(storages)));
+                new SwitchableEngineFactory()
+                        .openStorage(
+                                storages,
+                                new StorageContext(
+                                        CLUSTER,
+                                        SELF,
+                                        "first",
+                                        directory,
+                                        Settings.defaults(storages)));
         Map<String, EngineProvider> providers =
                 Map.of(
                         "first", new SoloEngine.Provider("first", started -> start.of(started)),
                         "next", new SoloEngine.Provider("next", started -> startNext.of(started)));
-        Engines engines =
-                new Engines() {
-                    @Override
-                    public Optional<EngineProvider> find(String name) {
-                        return Optional.ofNullable(providers.get(name));
-                    }
-
-                    @Override
-                    public Map<String, String> settings(String name) {
-                        return Map.of();
-                    }
-                };
+        Engines engines = new Engines(providers.values(), name -> Map.of());
         EngineContext context =
                 new EngineContext(
                         CLUSTER,
@@ -151,7 +145,7 @@ class SwitchableEngineTest {
         Control.Question question = (Control.Question) post.next();
         in(first).propose(CLOSE.encode());
         in(served);
-        post.deliver(new Control.Answer(question.id(), ""));
+        post.deliver(new Control.Answer(question.id(), "", false));
         assertThatThrownBy(() -> in(outcome))
                 .hasMessageContaining("another change came first, to 'next'");
         assertThat(engine.generation().orElseThrow().number()).isEqualTo(1);
@@ -166,7 +160,8 @@ class SwitchableEngineTest {
         begin();
         CompletableFuture<Generation> outcome =
                 engine.changeEngine(EngineChange.to("next")).toCompletableFuture();
-        post.deliver(new Control.Answer(((Control.Question) post.next()).id(), ""));
+        post.deliver(new Control.Answer(((Control.Question) post.next()).id(), "", false));
+
         assertThatThrownBy(() -> in(outcome)).hasMessageContaining("a broken disk");
     }
 
@@ -183,9 +178,34 @@ class SwitchableEngineTest {
     void asksToTryAgainWhileItIsInAnotherGenerationThanTheLeader() throws Exception {
         begin();
         post.deliver(new Control.Question(7, 1, "next", 1, Map.of(), MEMBERS, Bytes.EMPTY));
-        assertThat(((Control.Answer) post.next()).problem())
-                .contains("not in generation 1")
-                .contains("try again later");
+        Control.Answer answer = (Control.Answer) post.next();
+        assertThat(answer.problem()).contains("not in generation 1");
+        assertThat(answer.temporary()).isTrue();
+    }
+
+    @Test
+    void repeatedRequestDoesNotChangeTheEngineTwice() throws Exception {
+        begin();
+        in(first).propose(CLOSE.encode());
+        in(served);
+        EngineChange change = EngineChange.to("next").from(0);
+
+        assertThatThrownBy(() -> in(engine.changeEngine(change).toCompletableFuture()))
+                .hasMessageContaining("another change came first");
+    }
+
+    @Test
+    void asksAgainWhileAMemberIsNotReady() throws Exception {
+        begin();
+        CompletableFuture<Generation> outcome =
+                engine.changeEngine(EngineChange.to("next")).toCompletableFuture();
+
+        post.deliver(new Control.Answer(((Control.Question) post.next()).id(), "is busy", true));
+        Control.Question again = (Control.Question) post.next();
+        assertThat(outcome).isNotDone();
+        post.deliver(new Control.Answer(again.id(), "", false));
+
+        assertThat(in(outcome).number()).isEqualTo(1);
     }
 
     @Test

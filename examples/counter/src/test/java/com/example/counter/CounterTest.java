@@ -11,6 +11,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import io.quorate.runtime.generation.EngineChange;
+import io.quorate.runtime.generation.SwitchableEngine;
+import io.quorate.runtime.generation.SwitchableEngineFactory;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -47,6 +50,7 @@ class CounterTest {
                                     members,
                                     folder.resolve("node-" + member.id()),
                                     counter)
+                            .engine("paxos")
                             .start());
         }
         for (int i = 0; i < 100; i++) {
@@ -56,6 +60,32 @@ class CounterTest {
         add(10);
         for (NodeId id : replicas.keySet()) {
             assertEquals(110, valueAt(id));
+        }
+    }
+
+    @Test
+    void countsOnWithAnotherEngine() throws Exception {
+        List<Member> members = Member.voters(freeAddress(), freeAddress(), freeAddress());
+        for (Member member : members) {
+            NodeId self = member.id();
+            Counter counter = new Counter();
+            Replica replica =
+                    Replica.builder(self, members, folder.resolve("node-" + self), counter)
+                            .engine("paxos")
+                            .engineFactory(new SwitchableEngineFactory())
+                            .start();
+            counters.put(self, counter);
+            replicas.put(self, replica);
+        }
+        add(1);
+
+        SwitchableEngine engine = (SwitchableEngine) replicas.get(leader()).engine();
+        engine.changeEngine(EngineChange.to("raft")).toCompletableFuture().join();
+
+        add(10);
+        for (NodeId id : replicas.keySet()) {
+            assertEquals(11, valueAt(id));
+            assertEquals("raft", replicas.get(id).engine().name());
         }
     }
 

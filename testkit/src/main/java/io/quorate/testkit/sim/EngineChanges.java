@@ -22,7 +22,6 @@ import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
@@ -82,18 +81,7 @@ public final class EngineChanges {
                                         kind.provider(),
                                         kind.simulation(),
                                         () -> new SimLanes(life, world, random.split(made[0]++)))));
-        Engines known =
-                new Engines() {
-                    @Override
-                    public Optional<EngineProvider> find(String name) {
-                        return Optional.ofNullable(engines.get(name));
-                    }
-
-                    @Override
-                    public Map<String, String> settings(String name) {
-                        return Map.of();
-                    }
-                };
+        Engines known = new Engines(engines.values(), name -> Map.of());
         SwitchableEngine engine =
                 SwitchableEngine.onLanes(
                         context, first, known, new SimLanes(life, world, random.split("lanes")));
@@ -227,6 +215,7 @@ public final class EngineChanges {
         if (cluster.options().operated() && random.chance(0.4)) {
             addAll(world, cluster, at, engine);
         }
+        gone.removeIf(node -> !engine.status().membership().contains(node));
         EngineChange change = EngineChange.to(next).without(goesOnWithout ? gone : Set.of());
         at.say("is asked for engine " + next + " without " + change.without().size(), 0);
         count("asked");

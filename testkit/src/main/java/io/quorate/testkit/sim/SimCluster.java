@@ -14,7 +14,7 @@ import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
 import io.quorate.runtime.CoreFactory;
 import io.quorate.runtime.MessageCodec;
-import io.quorate.runtime.generation.SwitchableEngine;
+import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.runtime.host.EngineSpec;
 import io.quorate.runtime.host.ReplicaEngine;
 import io.quorate.runtime.storage.WalStorage;
@@ -190,18 +190,18 @@ final class SimCluster<M> {
     Storage openStorage(SimNode<M> node, SimLanes lanes) {
         long life = world.swarm.has(Fault.DISGUISE) ? 0 : node.lives();
         UUID opening = new UUID(seed, life << 16 | node.id().value());
-        return SwitchableEngine.openStorage(
-                PROVIDER.name(),
-                engine ->
-                        WalStorage.open(
-                                node.disk(), storageContext(node, engine), lanes::disk, opening));
+        return StoredGroup.open(
+                        context -> WalStorage.open(node.disk(), context, lanes::disk, opening),
+                        storageContext(node),
+                        0)
+                .storage();
     }
 
-    private StorageContext storageContext(SimNode<M> node, String engine) {
+    private StorageContext storageContext(SimNode<M> node) {
         return new StorageContext(
                 NAME,
                 node.id(),
-                engine,
+                PROVIDER.name(),
                 Path.of(node.disk().description()),
                 Settings.of(
                         new WalStorageProvider(),

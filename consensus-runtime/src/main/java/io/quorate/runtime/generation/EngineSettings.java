@@ -1,0 +1,65 @@
+package io.quorate.runtime.generation;
+
+import io.quorate.api.EngineProvider;
+import io.quorate.api.Setting;
+import io.quorate.api.Settings;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The settings with which this node runs an engine. */
+final class EngineSettings {
+
+    /** Differs between nodes by its nature. If all had 0, none would ever lead again. */
+    static final String PRIORITY = "priority";
+
+    /** These have the same meaning for every engine that has them. */
+    private static final Set<String> CARRIED_OVER =
+            Set.of(PRIORITY, "lease_reads", "clock_error_percent_max");
+
+    private EngineSettings() {}
+
+    /**
+     * The settings of a later generation. The first of these counts: the value given with the
+     * change; the node's own for this engine; one that carries over from another engine; the
+     * default.
+     *
+     * @param first the engine that the group began with
+     * @param ofFirst its settings in the first generation
+     * @throws io.quorate.api.ConsensusException if there is no such setting, or a value is wrong
+     */
+    static Settings of(
+            EngineProvider engine,
+            Map<String, String> shared,
+            Engines engines,
+            EngineProvider first,
+            Settings ofFirst) {
+        Map<String, String> values = new HashMap<>();
+        Map<String, String> firstValues = withoutDefaults(first, ofFirst);
+        carryOver(firstValues, engine, values);
+        engines.names().forEach(other -> carryOver(engines.settings(other), engine, values));
+        if (engine.name().equals(first.name())) {
+            values.putAll(firstValues);
+        }
+        values.putAll(engines.settings(engine.name()));
+        values.putAll(shared);
+        return Settings.of(engine, values);
+    }
+
+    private static Map<String, String> withoutDefaults(EngineProvider engine, Settings settings) {
+        return engine.settings().stream()
+                .filter(setting -> !settings.text(setting.key()).equals(setting.defaultValue()))
+                .collect(Collectors.toMap(Setting::key, setting -> settings.text(setting.key())));
+    }
+
+    private static void carryOver(
+            Map<String, String> from, EngineProvider engine, Map<String, String> to) {
+        for (Setting setting : engine.settings()) {
+            String value = from.get(setting.key());
+            if (value != null && CARRIED_OVER.contains(setting.key())) {
+                to.putIfAbsent(setting.key(), value);
+            }
+        }
+    }
+}

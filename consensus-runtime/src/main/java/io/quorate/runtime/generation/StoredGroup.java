@@ -1,0 +1,85 @@
+package io.quorate.runtime.generation;
+
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
+import io.quorate.api.Storage;
+import io.quorate.api.StorageContext;
+import io.quorate.api.StorageProvider;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * The open storage of a group that may have changed its engine, and the engines that it names.
+ *
+ * @param firstEngine the engine that the group began with. Nodes name it in the handshake of their
+ *     transports, whichever engine serves the group
+ * @param enginesByLog the engine of each generation that is still needed, by the number under which
+ *     the storage keeps its log
+ */
+public record StoredGroup(Storage storage, String firstEngine, Map<Integer, String> enginesByLog)
+        implements AutoCloseable {
+
+    /** The owner of a storage whose group has changed its engine; other builds refuse it. */
+    public static final String CHANGED = "changed-engine";
+
+    public StoredGroup {
+        enginesByLog = Map.copyOf(enginesByLog);
+    }
+
+    /**
+     * Opens a storage, whichever engine it belongs to.
+     *
+     * @param opening such as {@link StorageProvider#open}, whose exceptions are passed on
+     * @param context its engine counts only if the storage is new
+     */
+    public static StoredGroup open(
+            Function<StorageContext, Storage> opening, StorageContext context, int group) {
+        try {
+            return read(opening.apply(context), context.engine(), group);
+        } catch (ConsensusException e) {
+            if (!(e.error() instanceof ConsensusError.Mismatch mismatch
+                    && mismatch.what().startsWith("engine"))) {
+                throw e;
+            }
+            String owner = mismatch.actual();
+            return read(
+                    opening.apply(
+                            new StorageContext(
+                                    context.cluster(),
+                                    context.node(),
+                                    owner,
+                                    context.directory(),
+                                    context.settings())),
+                    owner,
+                    group);
+        }
+    }
+
+    private static StoredGroup read(Storage storage, String owner, int group) {
+        try {
+            Places places = new Places(storage, group);
+            Optional<Chain> chain = Chain.read(places);
+            if (chain.isEmpty() && owner.equals(CHANGED)) {
+                throw Chain.damaged("it is missing");
+            }
+            return chain.map(noted -> of(places, noted))
+                    .orElseGet(() -> new StoredGroup(storage, owner, Map.of(group, owner)));
+        } catch (RuntimeException e) {
+            storage.close();
+            throw e;
+        }
+    }
+
+    private static StoredGroup of(Places places, Chain chain) {
+        Map<Integer, String> engines = new HashMap<>();
+        chain.all().forEach(each -> engines.put(places.of(each.number()), each.engine()));
+        return new StoredGroup(places.storage(), chain.present().origin(), engines);
+    }
+
+    @Override
+    public void close() {
+        storage.close();
+    }
+}

@@ -1,0 +1,50 @@
+package io.quorate.runtime.generation;
+
+import io.quorate.api.ConsensusEngine;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.EngineContext;
+import io.quorate.api.EngineFactory;
+import io.quorate.api.EngineProvider;
+import io.quorate.api.Replica;
+import io.quorate.api.Storage;
+import io.quorate.api.StorageContext;
+import io.quorate.api.StorageProvider;
+import java.util.Map;
+
+/**
+ * Gives a {@link Replica} a {@link SwitchableEngine}. The builder names the engine that the group
+ * began with, also after changes and on nodes that join later.
+ */
+public final class SwitchableEngineFactory implements EngineFactory {
+
+    private final Engines engines;
+
+    /** For all engines on the class path, with their default settings. */
+    public SwitchableEngineFactory() {
+        this(Engines.onClassPath(name -> Map.of()));
+    }
+
+    /** For these engines, with this node's settings for them. */
+    public SwitchableEngineFactory(Engines engines) {
+        this.engines = engines;
+    }
+
+    @Override
+    public Storage openStorage(StorageProvider provider, StorageContext context) {
+        StoredGroup stored = StoredGroup.open(provider::open, context, 0);
+        if (!stored.firstEngine().equals(context.engine())) {
+            stored.close();
+            throw new ConsensusError.Mismatch(
+                            "first engine in " + context.directory(),
+                            context.engine(),
+                            stored.firstEngine())
+                    .asException();
+        }
+        return stored.storage();
+    }
+
+    @Override
+    public ConsensusEngine create(EngineProvider provider, EngineContext context) {
+        return SwitchableEngine.create(context, provider.name(), engines);
+    }
+}
