@@ -408,6 +408,16 @@ struct StatusReply {
   41: optional Past past
   // How long another member is silent before this node takes it for down.
   42: optional i64 down_after_millis
+  // The number of changes of engine so far.
+  43: i32 generation
+  // The engine counts its own epochs from 0; this number is added to them.
+  44: i64 epoch_offset
+  // The engine of generation 0.
+  45: string first_engine
+  // The step of a change of engine: asking, sealed, fetching or completing; empty for none.
+  46: string engine_change
+  // The engine that the node's config names; its data may name another.
+  47: string configured_engine
 }
 
 struct SetFaultRequest {

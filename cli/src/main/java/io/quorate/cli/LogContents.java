@@ -10,6 +10,7 @@ import io.quorate.cli.command.CommandRunner;
 import io.quorate.server.json.Json;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -21,6 +22,7 @@ final class LogContents implements StorageReport.RecordVisitor {
     private final int newestMax;
     private final ArrayDeque<Line> newest = new ArrayDeque<>();
     private final TreeMap<Integer, Span> spans = new TreeMap<>();
+    private final Map<Integer, Optional<EngineProvider>> enginesByGroup = new TreeMap<>();
     private Optional<EngineProvider> engine = Optional.empty();
     private long count;
     private long bytes;
@@ -78,6 +80,15 @@ final class LogContents implements StorageReport.RecordVisitor {
         this.newestMax = newestMax;
     }
 
+    /** Forgets what was read, for another reading with the engine of each group. */
+    void restartWith(Map<Integer, String> engines) {
+        engines.forEach((group, name) -> enginesByGroup.put(group, Providers.engines().find(name)));
+        newest.clear();
+        spans.clear();
+        count = 0;
+        bytes = 0;
+    }
+
     @Override
     public void onEngine(String name) {
         engine = Providers.engines().find(name);
@@ -85,7 +96,7 @@ final class LogContents implements StorageReport.RecordVisitor {
 
     @Override
     public void onRecord(int group, long lsn, String file, long offset, Bytes record) {
-        RecordSummary summary = summary(file, offset, record);
+        RecordSummary summary = summary(group, file, offset, record);
         count++;
         bytes += record.size();
         spans.merge(group, Span.NONE.with(summary), (known, one) -> known.with(summary));
@@ -98,9 +109,12 @@ final class LogContents implements StorageReport.RecordVisitor {
     }
 
     /** A record with a valid checksum may still not come from its engine. */
-    private RecordSummary summary(String file, long offset, Bytes record) {
+    private RecordSummary summary(int group, String file, long offset, Bytes record) {
         try {
-            return engine.map(known -> known.describe(record)).orElse(UNKNOWN);
+            return enginesByGroup
+                    .getOrDefault(group, engine)
+                    .map(known -> known.describe(record))
+                    .orElse(UNKNOWN);
         } catch (IllegalArgumentException e) {
             throw new ConsensusError.Corrupt(file, offset, CommandRunner.message(e)).asException();
         }

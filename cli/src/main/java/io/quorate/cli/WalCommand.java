@@ -18,7 +18,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -103,7 +105,7 @@ final class WalCommand implements Runnable {
         StorageReport report;
         try {
             Path log = storageIn(directory);
-            report = provider.inspect(log, contents);
+            report = read(provider, log, contents);
             Optional<String> refusal =
                     all ? Optional.empty() : refusal(directory, provider, log, report);
             if (refusal.isPresent()) {
@@ -128,6 +130,26 @@ final class WalCommand implements Runnable {
             out.println("sound: " + contents.count() + " records, " + contents.bytes() + " bytes");
         }
         return ExitCode.DONE;
+    }
+
+    /** After a change of engines, only the storage's note tells which engine wrote which log. */
+    private static StorageReport read(StorageProvider provider, Path log, LogContents contents) {
+        StorageReport report = provider.inspect(log, contents);
+        SortedMap<Integer, String> engines = NodeTrial.engines(provider, log, report);
+        if (engines.containsValue(report.engine())) {
+            return report;
+        }
+        contents.restartWith(engines);
+        provider.inspect(log, contents);
+        return new StorageReport(
+                report.cluster(),
+                report.node(),
+                Objects.requireNonNull(engines.get(engines.lastKey())),
+                report.incarnation(),
+                report.files(),
+                report.groups().stream()
+                        .filter(group -> engines.containsKey(group.group()))
+                        .toList());
     }
 
     /** Why the node would not start, though its log can be read; empty if it would. */

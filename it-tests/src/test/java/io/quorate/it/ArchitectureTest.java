@@ -114,7 +114,10 @@ class ArchitectureTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(
-                        "io.quorate.runtime..",
+                        "io.quorate.runtime",
+                        "io.quorate.runtime.core..",
+                        "io.quorate.runtime.host..",
+                        "io.quorate.runtime.storage..",
                         "io.quorate.mock..",
                         "io.quorate.raft..",
                         "io.quorate.paxos..",

@@ -20,7 +20,6 @@ class ServerScopesTest {
 
     private static final Set<String> SWAPPED =
             Set.of(
-                    "consensus-runtime",
                     "consensus-mock",
                     "consensus-paxos",
                     "consensus-raft",

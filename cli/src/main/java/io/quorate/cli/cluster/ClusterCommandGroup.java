@@ -28,6 +28,7 @@ import picocli.CommandLine.Spec;
             "  quorate cluster move 2 --address db2.example:7379",
             "  quorate cluster remove 1",
             "  quorate cluster transfer-leader 2",
+            "  quorate cluster switch-engine paxos",
             "  quorate cluster snapshot",
             "  quorate cluster digest --json",
             "  quorate cluster explain",
@@ -54,6 +55,7 @@ public final class ClusterCommandGroup implements Runnable, Subcommands.Group {
                 .with("move", ClusterMoveCommand.class)
                 .with("remove", ClusterRemoveCommand.class)
                 .with("transfer-leader", ClusterTransferCommand.class)
+                .with("switch-engine", ClusterSwitchEngineCommand.class)
                 .with("snapshot", ClusterSnapshotCommand.class)
                 .with("digest", ClusterDigestCommand.class)
                 .with("explain", ClusterExplainCommand.class)

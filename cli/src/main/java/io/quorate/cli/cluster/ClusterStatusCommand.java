@@ -83,10 +83,13 @@ final class ClusterStatusCommand implements Callable<Integer> {
                                                 .put("error", why)));
         List<Json> members = new ArrayList<>();
         health.ifPresent(known -> known.getMembersList().forEach(m -> members.add(json(m))));
+        StatusReply newest = EngineText.newest(nodes.replies().values());
         return new Json()
                 .put("cluster", nodes.replies().firstEntry().getValue().getCluster())
                 .put("health", nodes.verdict().state().health())
                 .put("leader", leader.map(StatusReply::getNode).orElse(0))
+                .put("engine", newest.getEngine())
+                .put("generation", newest.getGeneration())
                 .put("epoch", leader.map(StatusReply::getEpoch).orElse(0L))
                 .put("decided", leader.map(StatusReply::getDecided).orElse(0L))
                 .put("members", members)

@@ -99,6 +99,7 @@ final class StatusText {
                             : addresses.getOrDefault(node.node(), UNKNOWN));
         }
         table.print(out, "version", "data", "lag");
+        EngineText.lines(replies.values()).forEach(out::println);
     }
 
     private void printVerdict(PrintWriter out) {

@@ -52,7 +52,7 @@ final class ConfigText {
         line("# 'quorate cluster' changes them.");
         line("");
         line("[consensus]");
-        line("# Cannot be changed once the cluster has data.");
+        line("# Once the cluster has data, change it with 'quorate cluster switch-engine'.");
         key("engine", cluster.engine());
         line("# Carries messages between nodes. Change it on all nodes at once.");
         key("transport", cluster.transport());

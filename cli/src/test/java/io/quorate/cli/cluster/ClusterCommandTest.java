@@ -90,6 +90,30 @@ class ClusterCommandTest {
     }
 
     @Test
+    void engineIsSwitchedOnceAndShown() throws IOException {
+        try (GrowingCluster cluster = GrowingCluster.start(directory, "raft")) {
+            Cli unknown = cluster.cluster("switch-engine", "paxso");
+            assertThat(unknown.exit()).isNotZero();
+            assertThat(unknown.err()).contains("has no engine 'paxso'", "paxos, raft");
+
+            Cli switched =
+                    cluster.cluster(
+                            "switch-engine", "paxos", "--set", "consensus.paxos.quorum=simple:2,2");
+            assertThat(switched.out())
+                    .as(switched.err())
+                    .contains(
+                            "switched from raft to paxos, generation 1",
+                            "consensus.engine = \"paxos\"");
+
+            Cli again =
+                    cluster.cluster(
+                            "switch-engine", "paxos", "--set", "quorum=simple:2,2", "--json");
+            assertThat(again.out()).contains("\"changed\":false", "\"pending\":[]");
+            assertThat(cluster.cluster("status").out()).contains("engine paxos, generation 1");
+        }
+    }
+
+    @Test
     void leadershipGoesToTheNamedVoterOrToTheMostUpToDate() throws IOException {
         try (GrowingCluster cluster = GrowingCluster.start(directory, "raft")) {
             int first = cluster.leader();

@@ -2,6 +2,7 @@ package io.quorate.kv.client;
 
 import io.quorate.admin.v1.BackupPart;
 import io.quorate.admin.v1.BackupRequest;
+import io.quorate.admin.v1.ChangeEngineRequest;
 import io.quorate.admin.v1.ChangeMembersRequest;
 import io.quorate.admin.v1.MembersReply;
 import io.quorate.admin.v1.MembersRequest;
@@ -20,6 +21,7 @@ import io.quorate.kv.protocol.KvStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -308,6 +310,28 @@ public final class KvAdmin implements AutoCloseable {
         return reply.getLeader() == 0
                 ? Optional.empty()
                 : Optional.of(NodeId.of(reply.getLeader()));
+    }
+
+    /** The engine of the cluster, as its leader sees it. */
+    public ClusterEngine engine() {
+        return new EngineCalls(calls).present(calls.deadline());
+    }
+
+    /**
+     * Changes the engine of the running cluster; does nothing if it runs this engine with these
+     * settings. Returns when the engine has started on the node that led. The leader waits 5 s for
+     * members that do not answer, so the client's timeout should be longer.
+     *
+     * @param settings settings of the engine for all nodes; each takes the others from its config
+     * @param without members that are down, and are not asked
+     * @throws KvClientException if the engine stays; the message names the node and the reason
+     */
+    public ClusterEngine changeEngine(
+            String engine, Map<String, String> settings, Set<NodeId> without) {
+        ChangeEngineRequest.Builder request =
+                ChangeEngineRequest.newBuilder().setEngine(engine).putAllSettings(settings);
+        without.forEach(node -> request.addWithout(node.value()));
+        return new EngineCalls(calls).change(request);
     }
 
     /** Lets the node at an endpoint take a snapshot of its state, and returns its position. */

@@ -3,8 +3,10 @@ package io.quorate.kv.protocol;
 import com.google.protobuf.Message;
 import io.quorate.admin.v1.BackupPart;
 import io.quorate.admin.v1.BackupRequest;
+import io.quorate.admin.v1.ChangeEngineRequest;
 import io.quorate.admin.v1.ChangeMembersReply;
 import io.quorate.admin.v1.ChangeMembersRequest;
+import io.quorate.admin.v1.Engine;
 import io.quorate.admin.v1.MembersReply;
 import io.quorate.admin.v1.MembersRequest;
 import io.quorate.admin.v1.TakeSnapshotReply;
@@ -169,6 +171,12 @@ public final class KvMethod<Q extends Message, A extends Message> {
                             KvRole.ADMIN,
                             TransferLeadershipRequest.getDefaultInstance(),
                             TransferLeadershipReply.getDefaultInstance());
+    public static final KvMethod<ChangeEngineRequest, Engine> CHANGE_ENGINE =
+            call(
+                    "ChangeEngine",
+                    KvRole.ADMIN,
+                    ChangeEngineRequest.getDefaultInstance(),
+                    Engine.getDefaultInstance());
     public static final KvMethod<TakeSnapshotRequest, TakeSnapshotReply> TAKE_SNAPSHOT =
             call(
                     "TakeSnapshot",
@@ -201,7 +209,13 @@ public final class KvMethod<Q extends Message, A extends Message> {
                     STATE);
 
     private static final List<KvMethod<?, ?>> ADMINISTRATION =
-            List.of(MEMBERS, CHANGE_MEMBERS, TRANSFER_LEADERSHIP, TAKE_SNAPSHOT, BACKUP);
+            List.of(
+                    MEMBERS,
+                    CHANGE_MEMBERS,
+                    TRANSFER_LEADERSHIP,
+                    CHANGE_ENGINE,
+                    TAKE_SNAPSHOT,
+                    BACKUP);
 
     private final String name;
     private final KvRole needs;

@@ -3,14 +3,15 @@ package io.quorate.server.admin;
 import com.google.protobuf.Message;
 import io.quorate.admin.v1.BackupPart;
 import io.quorate.admin.v1.BackupRequest;
+import io.quorate.admin.v1.ChangeEngineRequest;
 import io.quorate.admin.v1.ChangeMembersReply;
 import io.quorate.admin.v1.ChangeMembersRequest;
+import io.quorate.admin.v1.Engine;
 import io.quorate.admin.v1.MembersReply;
 import io.quorate.admin.v1.MembersRequest;
 import io.quorate.admin.v1.TakeSnapshotReply;
 import io.quorate.admin.v1.TransferLeadershipReply;
 import io.quorate.admin.v1.TransferLeadershipRequest;
-import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineStatus;
@@ -24,6 +25,9 @@ import io.quorate.kv.protocol.KvService;
 import io.quorate.kv.protocol.KvSink;
 import io.quorate.kv.protocol.KvStream;
 import io.quorate.kv.v1.ErrorDetail;
+import io.quorate.runtime.generation.EngineChange;
+import io.quorate.runtime.generation.Generation;
+import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.server.kv.Failures;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,10 +35,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,7 +55,7 @@ public final class AdminService implements KvService {
     /** Shorter than the time that a client waits for the answer. */
     private static final Duration SUCCESSOR_PATIENCE = Duration.ofSeconds(5);
 
-    private final ConsensusEngine engine;
+    private final SwitchableEngine engine;
     private final Backups backups;
     private final Function<String, Optional<String>> addressProblem;
     private final Failures failures = new Failures(Member::clientAddress);
@@ -63,7 +69,7 @@ public final class AdminService implements KvService {
      * @param addressProblem returns the mistake in an address between nodes, if there is one
      */
     public AdminService(
-            ConsensusEngine engine,
+            SwitchableEngine engine,
             Backups backups,
             Function<String, Optional<String>> addressProblem) {
         this.engine = engine;
@@ -72,6 +78,7 @@ public final class AdminService implements KvService {
         answer(KvMethod.MEMBERS, this::members);
         answer(KvMethod.CHANGE_MEMBERS, this::changeMembers);
         answer(KvMethod.TRANSFER_LEADERSHIP, this::transferLeadership);
+        answer(KvMethod.CHANGE_ENGINE, this::changeEngine);
         answer(KvMethod.TAKE_SNAPSHOT, request -> takeSnapshot());
     }
 
@@ -114,14 +121,16 @@ public final class AdminService implements KvService {
     }
 
     /**
-     * The failure of a call. For a change of members it says whether the change may still happen.
+     * The failure of a call. For a change of members or engine it says whether the change may still
+     * happen.
      */
     private KvFailure failure(KvMethod<?, ?> method, Throwable failure) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null
                         ? failure.getCause()
                         : failure;
-        if (method == KvMethod.CHANGE_MEMBERS && cause instanceof ConsensusException refusal) {
+        boolean changes = method == KvMethod.CHANGE_MEMBERS || method == KvMethod.CHANGE_ENGINE;
+        if (changes && cause instanceof ConsensusException refusal) {
             ConsensusError error = refusal.error();
             if (error instanceof ConsensusError.StaleMembership) {
                 return failure(KvErrorCode.STALE_MEMBERSHIP, error.message(), false);
@@ -170,6 +179,7 @@ public final class AdminService implements KvService {
                         .setDecided(status.decided())
                         .setNode(status.node().value());
         status.membership().members().forEach(member -> told.addMembers(member(member, status)));
+        engine.generation().map(AdminService::engineOf).ifPresent(told::setEngine);
         return CompletableFuture.completedFuture(told.build());
     }
 
@@ -257,13 +267,15 @@ public final class AdminService implements KvService {
                     .run()
                     .thenApply(this::handedOver);
         }
-        NodeId target;
+        return engine.transferLeadership(node(request.getTarget())).thenApply(done -> leader());
+    }
+
+    private static NodeId node(int number) {
         try {
-            target = NodeId.of(request.getTarget());
+            return NodeId.of(number);
         } catch (IllegalArgumentException e) {
             throw new ConsensusError.Invalid(String.valueOf(e.getMessage())).asException();
         }
-        return engine.transferLeadership(target).thenApply(done -> leader());
     }
 
     private TransferLeadershipReply handedOver(boolean done) {
@@ -278,6 +290,31 @@ public final class AdminService implements KvService {
     private TransferLeadershipReply leader() {
         return TransferLeadershipReply.newBuilder()
                 .setLeader(engine.status().leader().map(NodeId::value).orElse(0))
+                .build();
+    }
+
+    private CompletionStage<Engine> changeEngine(ChangeEngineRequest request) {
+        Set<NodeId> without =
+                request.getWithoutList().stream()
+                        .map(AdminService::node)
+                        .collect(Collectors.toSet());
+        EngineStatus status = engine.status();
+        requireLeading(status);
+        LOG.info("node {} is asked to change the engine to {}", status.node(), request.getEngine());
+        return engine.changeEngine(
+                        EngineChange.to(request.getEngine())
+                                .with(request.getSettingsMap())
+                                .without(without)
+                                .from(request.getExpectedGeneration()))
+                .thenApply(AdminService::engineOf);
+    }
+
+    private static Engine engineOf(Generation generation) {
+        return Engine.newBuilder()
+                .setName(generation.engine())
+                .setGeneration(generation.number())
+                .putAllSettings(generation.settings())
+                .setStart(generation.start())
                 .build();
     }
 

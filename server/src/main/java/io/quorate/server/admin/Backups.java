@@ -3,28 +3,28 @@ package io.quorate.server.admin;
 import io.quorate.admin.v1.BackupEnd;
 import io.quorate.admin.v1.BackupHeader;
 import io.quorate.admin.v1.BackupPart;
-import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ReadMode;
-import io.quorate.api.SnapshotInfo;
-import io.quorate.api.SnapshotStore;
+import io.quorate.api.StateSnapshot;
 import io.quorate.kv.KvDatabase;
+import io.quorate.runtime.generation.ChangeStep;
+import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.thread.DaemonThreads;
 import java.io.IOException;
-import java.io.InputStream;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends backups of the state. Each is a snapshot of the engine: it belongs to one position, and
- * does not change while it is read.
+ * Sends backups of the state. Each belongs to one position, and does not change while it is read.
  */
 public final class Backups implements AutoCloseable {
 
@@ -33,12 +33,15 @@ public final class Backups implements AutoCloseable {
     /** The most backups at a time; each holds a thread and a file. */
     private static final int BACKUPS_MAX = 2;
 
-    private static final int TRIES_MAX = 5;
+    /** How long a backup waits for the first leader of a new engine. */
+    private static final long LEADER_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    private static final long PAUSE_MILLIS = 20;
 
     private final NodeConfig config;
     private final String version;
-    private final ConsensusEngine engine;
-    private final SnapshotStore snapshots;
+    private final SwitchableEngine engine;
+    private final Supplier<StateSnapshot> state;
     private final KvDatabase database;
     private final ExecutorService threads;
 
@@ -46,18 +49,18 @@ public final class Backups implements AutoCloseable {
      * Creates the backups of a node. Owns none of its parts.
      *
      * @param version the version of this build
-     * @param snapshots the snapshots that the engine takes
+     * @param state gives a view of the present state
      */
     public Backups(
             NodeConfig config,
             String version,
-            ConsensusEngine engine,
-            SnapshotStore snapshots,
+            SwitchableEngine engine,
+            Supplier<StateSnapshot> state,
             KvDatabase database) {
         this.config = config;
         this.version = version;
         this.engine = engine;
-        this.snapshots = snapshots;
+        this.state = state;
         this.database = database;
         this.threads =
                 new ThreadPoolExecutor(
@@ -79,19 +82,13 @@ public final class Backups implements AutoCloseable {
     }
 
     private void send(boolean local, BackupCall call) {
-        try {
-            long atLeast =
-                    local
-                            ? 0
-                            : database.readVersion(ReadMode.LINEARIZABLE)
-                                    .toCompletableFuture()
-                                    .join();
-            SnapshotInfo info = sendState(atLeast, call);
+        try (BackupSource source = open(local ? database.statistics().version() : acknowledged())) {
+            sendState(source, call);
             LOG.info(
                     "node {} has sent a backup of position {}, {} bytes",
                     config.self(),
-                    info.position(),
-                    info.size());
+                    source.position(),
+                    source.size());
         } catch (IOException e) {
             call.fail(new ConsensusError.StorageFailed("no backup: " + e).asException());
         } catch (InterruptedException e) {
@@ -101,50 +98,37 @@ public final class Backups implements AutoCloseable {
         }
     }
 
-    private SnapshotInfo sendState(long atLeast, BackupCall call)
-            throws IOException, InterruptedException {
-        for (int tries = 1; ; tries++) {
-            // A snapshot that was being taken already may be older than this backup has to be.
-            long position = engine.snapshot().toCompletableFuture().join();
-            if (position == 0) {
+    /** A position that contains every acknowledged write. */
+    private long acknowledged() throws InterruptedException {
+        long begun = System.nanoTime();
+        while (true) {
+            try {
+                return database.readVersion(ReadMode.LINEARIZABLE).toCompletableFuture().join();
+            } catch (CompletionException e) {
+                if (engine.step() == ChangeStep.NONE || System.nanoTime() - begun > LEADER_NANOS) {
+                    throw e;
+                }
+                Thread.sleep(PAUSE_MILLIS);
+            }
+        }
+    }
+
+    private BackupSource open(long atLeast) throws IOException {
+        Optional<BackupSource> snapshot = BackupSource.snapshot(engine, atLeast);
+        if (snapshot.isPresent()) {
+            return snapshot.get();
+        }
+        try (StateSnapshot view = state.get()) {
+            if (view.position() == 0) {
                 throw new ConsensusError.Invalid(
                                 "there is nothing to save: no write was decided yet")
                         .asException();
             }
-            SnapshotInfo info = snapshots.current().orElse(null);
-            if (info == null || info.position() < atLeast) {
-                requireMoreTries(tries, atLeast);
-                continue;
-            }
-            try (InputStream state = open(info)) {
-                if (state != null) {
-                    sendState(info, state, call);
-                    return info;
-                }
-            }
-            requireMoreTries(tries, atLeast);
+            return BackupSource.copy(view, config.dataDirectory());
         }
     }
 
-    private static void requireMoreTries(int tries, long atLeast) throws IOException {
-        if (tries >= TRIES_MAX) {
-            throw new IOException("there is no snapshot at " + atLeast + " or later");
-        }
-    }
-
-    /** Opens a snapshot; null if a newer one has taken its place. */
-    private @Nullable InputStream open(SnapshotInfo info) throws IOException {
-        try {
-            return snapshots.open(info);
-        } catch (IOException e) {
-            if (snapshots.current().filter(info::equals).isPresent()) {
-                throw e;
-            }
-            return null;
-        }
-    }
-
-    private void sendState(SnapshotInfo info, InputStream state, BackupCall call)
+    private void sendState(BackupSource source, BackupCall call)
             throws IOException, InterruptedException {
         call.send(
                 BackupPart.newBuilder()
@@ -152,16 +136,16 @@ public final class Backups implements AutoCloseable {
                                 BackupHeader.newBuilder()
                                         .setCluster(config.cluster().name())
                                         .setNode(config.self().value())
-                                        .setEngine(config.engine())
-                                        .setPosition(info.position())
-                                        .setSize(info.size())
+                                        .setEngine(engine.name())
+                                        .setPosition(source.position())
+                                        .setSize(source.size())
                                         .setTimeMillis(System.currentTimeMillis())
                                         .setVersion(version))
                         .build());
-        call.sendAll(state);
+        call.sendAll(source.bytes());
         call.send(
                 BackupPart.newBuilder()
-                        .setEnd(BackupEnd.newBuilder().setCrc32C(info.crc32c()))
+                        .setEnd(BackupEnd.newBuilder().setCrc32C(source.crc32c()))
                         .build());
         call.end();
     }

@@ -88,7 +88,11 @@ final class ConfigSchema {
                         CLUSTER,
                         "quorate",
                         "The name of the cluster; nodes refuse those of other clusters."));
-        add(Setting.text(ENGINE, "raft", "The engine that agrees on the order of writes."));
+        add(
+                Setting.text(
+                        ENGINE,
+                        "raft",
+                        "The engine that a new cluster begins with. Later its data name the engine, and 'quorate cluster switch-engine' changes it."));
         add(Setting.text(TRANSPORT, "grpc", "The transport that connects the nodes."));
         add(Setting.text(STORAGE, "wal", "The storage that keeps the engine's log."));
         add(Setting.text(STORE, "rocksdb", "The store that keeps keys and values."));

@@ -2,8 +2,11 @@ package io.quorate.server.config;
 
 import io.quorate.api.ClusterId;
 import io.quorate.api.EngineLimits;
+import io.quorate.api.EngineProvider;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
+import io.quorate.api.Providers;
+import io.quorate.api.Setting;
 import io.quorate.kv.KvLimits;
 import io.quorate.server.access.AdminAccess;
 import java.nio.file.Path;
@@ -20,7 +23,7 @@ import java.util.TreeMap;
  * @param cluster its cluster
  * @param self its number
  * @param members all members, itself among them
- * @param engine the engine's name
+ * @param engine the name of the engine that a new cluster begins with
  * @param transport the transport's name
  * @param storage the storage's name
  * @param store the store's name
@@ -87,6 +90,22 @@ public record NodeConfig(
         return protocol.equals(ClientProtocols.MAIN)
                 ? Optional.of(clientAddress)
                 : Optional.ofNullable(frontEnds.get(protocol)).map(FrontEndAddresses::listen);
+    }
+
+    /** The settings of any engine on the class path that differ from its defaults. */
+    public Map<String, String> engineSettings(String name) {
+        Map<String, String> given = new TreeMap<>();
+        EngineProvider provider = Providers.engines().named(name);
+        for (Setting setting : provider.settings()) {
+            String value =
+                    name.equals(engine)
+                            ? settingsOf(Part.ENGINE).get(setting.key())
+                            : values.get(Part.ENGINE.key(provider, setting.key()));
+            if (value != null && !value.equals(setting.defaultValue())) {
+                given.put(setting.key(), value);
+            }
+        }
+        return given;
     }
 
     /** The settings given to a part. */

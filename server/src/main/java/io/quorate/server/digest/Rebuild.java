@@ -1,6 +1,7 @@
 package io.quorate.server.digest;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.ConsensusEngine;
 import io.quorate.api.Member;
 import io.quorate.api.Providers;
 import io.quorate.api.Settings;
@@ -107,7 +108,7 @@ public final class Rebuild {
                         log,
                         Settings.of(storages, config.settingsOf(Part.STORAGE))),
                 config.members(),
-                config.settingsOf(Part.ENGINE),
+                config::engineSettings,
                 new RebuiltStateMachine(new TrialState(Long.MAX_VALUE)));
     }
 
@@ -201,6 +202,14 @@ public final class Rebuild {
                     .findFirst();
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + directory, e);
+        }
+    }
+
+    /** Keeps the received state, if there is one, until the started engine has taken a snapshot. */
+    public void finishWith(StateMachine machine, ConsensusEngine engine) {
+        if (machine instanceof RebuiltStateMachine rebuilt) {
+            rebuilt.engineStarted();
+            rebuilt.onceMet(() -> engine.snapshot().thenRun(this::done));
         }
     }
 

@@ -1,18 +1,14 @@
 package io.quorate.server.node;
 
 import io.quorate.api.ConsensusError;
-import io.quorate.api.EngineProvider;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
-import io.quorate.api.Providers;
 import io.quorate.api.QuorumRule;
 import io.quorate.api.Settings;
 import io.quorate.kv.v1.ClusterHealthReply;
 import io.quorate.kv.v1.MemberHealth;
-import io.quorate.server.config.NodeConfig;
-import io.quorate.server.config.Part;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -34,17 +30,13 @@ final class ClusterHealth {
 
     private ClusterHealth() {}
 
-    /** The silence after which a member counts as down, for the heartbeats of a config. */
-    static Duration downAfter(NodeConfig config) {
-        EngineProvider engine = Providers.engines().named(config.engine());
+    /** The silence after which a member counts as down, for the heartbeats of an engine. */
+    static Duration downAfter(Settings engine) {
         Duration least = Duration.ofMillis(DOWN_AFTER_MILLIS_MIN);
-        if (engine.settings().stream().noneMatch(setting -> setting.key().equals(HEARTBEAT))) {
+        if (!engine.keys().contains(HEARTBEAT)) {
             return least;
         }
-        Duration missed =
-                Settings.of(engine, config.settingsOf(Part.ENGINE))
-                        .duration(HEARTBEAT)
-                        .multipliedBy(HEARTBEATS_MISSED);
+        Duration missed = engine.duration(HEARTBEAT).multipliedBy(HEARTBEATS_MISSED);
         return missed.compareTo(least) > 0 ? missed : least;
     }
 

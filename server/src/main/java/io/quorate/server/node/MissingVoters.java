@@ -4,8 +4,7 @@ import io.quorate.api.EngineStatus;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
-import io.quorate.server.config.NodeConfig;
-import io.quorate.server.config.Part;
+import io.quorate.api.QuorumRule;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -19,20 +18,15 @@ final class MissingVoters {
             ": start the others; if they are lost for good, 'quorate cluster backup --local' saves"
                     + " what this node has, for a new cluster";
 
-    /** The name of the setting, in the engines that have it. */
-    private static final String QUORUM = "quorum";
-
-    private static final String MAJORITY = "majority";
-
     private MissingVoters() {}
 
     /**
      * The numbers of running and needed voters, as a sentence, if no leader is known and too few
      * are up.
      */
-    static Optional<String> of(NodeConfig config, EngineStatus status, List<PeerLink> links) {
-        String quorum = config.settingsOf(Part.ENGINE).getOrDefault(QUORUM, MAJORITY);
-        if (status.leader().isPresent() || !quorum.equals(MAJORITY)) {
+    static Optional<String> of(String quorum, EngineStatus status, List<PeerLink> links) {
+        boolean isMajority = quorum.isEmpty() || quorum.equals(QuorumRule.MAJORITY);
+        if (status.leader().isPresent() || !isMajority) {
             return Optional.empty();
         }
         Set<NodeId> up = new HashSet<>(Set.of(status.node()));

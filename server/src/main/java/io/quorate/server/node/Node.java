@@ -7,7 +7,6 @@ import io.quorate.api.EngineStatus;
 import io.quorate.api.Member;
 import io.quorate.api.Providers;
 import io.quorate.api.StateMachine;
-import io.quorate.api.Storage;
 import io.quorate.api.Transport;
 import io.quorate.kv.KvDatabase;
 import io.quorate.kv.KvStatistics;
@@ -17,6 +16,7 @@ import io.quorate.kv.state.VersionedStore;
 import io.quorate.kv.v1.ClusterHealthReply;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.kv.v1.StatusRequest;
+import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.server.access.Gate;
 import io.quorate.server.access.UsersFile;
 import io.quorate.server.admin.AdminService;
@@ -28,7 +28,6 @@ import io.quorate.server.config.NodeConfig;
 import io.quorate.server.digest.DigestWorker;
 import io.quorate.server.digest.DivergenceMark;
 import io.quorate.server.digest.Rebuild;
-import io.quorate.server.digest.RebuiltStateMachine;
 import io.quorate.server.digest.ReplicaState;
 import io.quorate.server.disk.DiskWatch;
 import io.quorate.server.kv.DatabaseService;
@@ -71,7 +70,7 @@ public final class Node implements AutoCloseable {
     private final Optional<UsersFile> users;
     private final Gate gate;
     private @Nullable Transport transport;
-    private @Nullable ConsensusEngine engine;
+    private @Nullable SwitchableEngine engine;
     private @Nullable Watches watches;
 
     private final StopSignal stop;
@@ -151,19 +150,21 @@ public final class Node implements AutoCloseable {
         }
         if (config.mode() == DeploymentMode.REPLICATED) {
             transport = context.getBean(Transport.class);
-            engine = context.getBean(ConsensusEngine.class);
+            engine = context.getBean(SwitchableEngine.class);
             engine.addListener(new EventLog());
             stop.watch(engine);
             if (observer != null) {
                 engine.addListener(observer.events());
             }
             engine.start();
+            EngineNotices.watch(config, engine, observer);
             transport.start();
             ConsensusEngine compared = engine;
             context.getBean(Clocks.class)
                     .start(transport, CLOCKS, () -> compared.status().membership().members());
             OwnName.problem(config).ifPresent(what -> LOG.warn("node {} {}", config.self(), what));
-            goOnFromRebuiltState(engine);
+            new Rebuild(config.dataDirectory())
+                    .finishWith(context.getBean(StateMachine.class), engine);
             OwnRole.problem(config, gate)
                     .ifPresent(what -> LOG.warn("node {} {}", config.self(), what));
         }
@@ -235,7 +236,7 @@ public final class Node implements AutoCloseable {
     private Optional<String> missingVoters() {
         return engine == null || transport == null
                 ? Optional.empty()
-                : MissingVoters.of(config, engine.status(), transport.links());
+                : MissingVoters.of(engine.quorum(), engine.status(), transport.links());
     }
 
     private Optional<KvService> administration(KvDatabase database) {
@@ -247,7 +248,7 @@ public final class Node implements AutoCloseable {
                         config,
                         Version.TEXT,
                         engine,
-                        context.getBean(Storage.class).snapshots(GROUP),
+                        context.getBean(VersionedStore.class)::view,
                         database);
         backups = sent;
         return Optional.of(
@@ -314,20 +315,6 @@ public final class Node implements AutoCloseable {
         return database instanceof ReplicatedDatabase replicated
                 ? new ReplicaState(context.getBean(DigestWorker.class)::recent, replicated::state)
                 : new ReplicaState(Map::of, context.getBean(VersionedStore.class)::view);
-    }
-
-    /** Keeps the received state of a rebuilt node until the node has taken a snapshot. */
-    private void goOnFromRebuiltState(ConsensusEngine running) {
-        StateMachine machine = context.getBean(StateMachine.class);
-        if (machine instanceof RebuiltStateMachine rebuilt) {
-            rebuilt.engineStarted();
-            rebuilt.onceMet(
-                    () ->
-                            running.snapshot()
-                                    .thenAccept(
-                                            position ->
-                                                    new Rebuild(config.dataDirectory()).done()));
-        }
     }
 
     private void stopServing() {
@@ -438,7 +425,7 @@ public final class Node implements AutoCloseable {
                 : ClusterHealth.replicated(
                         engine.status(),
                         engine.quorum(),
-                        ClusterHealth.downAfter(config),
+                        ClusterHealth.downAfter(engine.settings()),
                         clientAddress);
     }
 

@@ -4,7 +4,6 @@ import io.micronaut.context.annotation.Bean;
 import io.micronaut.context.annotation.Factory;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.EngineContext;
-import io.quorate.api.EngineProvider;
 import io.quorate.api.Handshake;
 import io.quorate.api.Membership;
 import io.quorate.api.Providers;
@@ -23,6 +22,9 @@ import io.quorate.kv.KvStoreContext;
 import io.quorate.kv.KvStoreProvider;
 import io.quorate.kv.state.KvStateMachine;
 import io.quorate.kv.state.VersionedStore;
+import io.quorate.runtime.generation.Engines;
+import io.quorate.runtime.generation.StoredGroup;
+import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.server.clock.Clocks;
 import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.NodeConfig;
@@ -88,20 +90,27 @@ final class NodeFactory {
      */
     @Singleton
     @Bean(preDestroy = "close")
-    Storage storage(NodeConfig config, DiskWatch disk) {
+    StoredGroup storage(NodeConfig config, DiskWatch disk) {
         StorageProvider provider = Providers.storages().named(config.storage());
-        return provider.open(
+        return StoredGroup.open(
+                provider::open,
                 new StorageContext(
                         config.cluster(),
                         config.self(),
-                        config.engine(),
+                        FirstEngine.of(config),
                         config.dataDirectory().resolve(NodeConfig.CONSENSUS_FOLDER),
-                        Settings.of(provider, config.settingsOf(Part.STORAGE))));
+                        Settings.of(provider, config.settingsOf(Part.STORAGE))),
+                Node.GROUP);
+    }
+
+    @Singleton
+    Engines engines(NodeConfig config) {
+        return Engines.onClassPath(config::engineSettings);
     }
 
     @Singleton
     @Bean(preDestroy = "close")
-    Transport transport(NodeConfig config, Storage storage) {
+    Transport transport(NodeConfig config, StoredGroup stored, Engines engines) {
         TransportProvider provider = Providers.transports().named(config.transport());
         TransportLimits limits = TransportLimits.DEFAULT;
         return provider.create(
@@ -109,9 +118,9 @@ final class NodeFactory {
                         new Handshake(
                                 config.cluster(),
                                 config.self(),
-                                storage.incarnation(),
-                                config.engine(),
-                                Providers.engines().named(config.engine()).protocolVersion(),
+                                stored.storage().incarnation(),
+                                stored.firstEngine(),
+                                engines.needed(stored.firstEngine()).protocolVersion(),
                                 limits.payloadBytesMax()),
                         Membership.initial(config.members())
                                 .member(config.self())
@@ -124,10 +133,15 @@ final class NodeFactory {
 
     @Singleton
     @Bean(preDestroy = "close")
-    ConsensusEngine engine(
-            NodeConfig config, Transport transport, Storage storage, StateMachine stateMachine) {
-        EngineProvider provider = Providers.engines().named(config.engine());
-        return provider.create(
+    SwitchableEngine engine(
+            NodeConfig config,
+            Transport transport,
+            StoredGroup stored,
+            Engines engines,
+            StateMachine stateMachine) {
+        String first = stored.firstEngine();
+        Storage storage = stored.storage();
+        return SwitchableEngine.create(
                 new EngineContext(
                         config.cluster(),
                         Node.GROUP,
@@ -138,8 +152,10 @@ final class NodeFactory {
                         storage,
                         stateMachine,
                         config.engineLimits(),
-                        Settings.of(provider, config.settingsOf(Part.ENGINE)),
-                        Objects.hash(storage.incarnation(), System.nanoTime())));
+                        Settings.of(engines.needed(first), config.engineSettings(first)),
+                        Objects.hash(storage.incarnation(), System.nanoTime())),
+                first,
+                engines);
     }
 
     @Singleton

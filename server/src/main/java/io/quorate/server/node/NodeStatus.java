@@ -1,6 +1,5 @@
 package io.quorate.server.node;
 
-import io.quorate.api.ConsensusEngine;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.EngineStatus.Health;
 import io.quorate.api.Member;
@@ -9,6 +8,9 @@ import io.quorate.api.PeerLink;
 import io.quorate.kv.v1.LinkStatus;
 import io.quorate.kv.v1.MemberStatus;
 import io.quorate.kv.v1.StatusReply;
+import io.quorate.runtime.generation.ChangeStep;
+import io.quorate.runtime.generation.Generation;
+import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.server.config.NodeConfig;
 import java.util.List;
 import java.util.Locale;
@@ -43,10 +45,10 @@ final class NodeStatus {
                                 : "executes at once, without consensus");
     }
 
-    StatusReply.Builder replicated(ConsensusEngine engine, List<PeerLink> links) {
+    StatusReply.Builder replicated(SwitchableEngine engine, List<PeerLink> links) {
         EngineStatus status = engine.status();
         StatusReply.Builder reply =
-                common().setEngine(config.engine())
+                withEngine(engine)
                         .setTransport(config.transport())
                         .setStorage(config.storage())
                         .setHealth(status.health().name().toLowerCase(Locale.ROOT))
@@ -58,7 +60,7 @@ final class NodeStatus {
                         .setApplied(status.applied())
                         .setSnapshotPosition(status.snapshotPosition())
                         .setQuorum(engine.quorum())
-                        .setDownAfterMillis(ClusterHealth.downAfter(config).toMillis())
+                        .setDownAfterMillis(ClusterHealth.downAfter(engine.settings()).toMillis())
                         .putAllCounters(engine.counters())
                         .setExplanation(
                                 status.leader().isEmpty() && status.health() == Health.RUNNING
@@ -67,6 +69,18 @@ final class NodeStatus {
         status.membership().members().forEach(member -> reply.addMembers(member(member, status)));
         links.forEach(link -> reply.addLinks(link(link)));
         return reply;
+    }
+
+    private StatusReply.Builder withEngine(SwitchableEngine engine) {
+        Generation generation = engine.generation().orElseThrow();
+        ChangeStep step = engine.step();
+        return common().setEngine(generation.engine())
+                .setGeneration(generation.number())
+                .setEpochOffset(generation.epochs())
+                .setFirstEngine(generation.origin())
+                .setConfiguredEngine(config.engine())
+                .setEngineChange(
+                        step == ChangeStep.NONE ? "" : step.name().toLowerCase(Locale.ROOT));
     }
 
     /** Without a leader, the problems of connections matter most. */

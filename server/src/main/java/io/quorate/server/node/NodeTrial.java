@@ -13,6 +13,7 @@ import io.quorate.kv.KvStore;
 import io.quorate.kv.KvStoreContext;
 import io.quorate.kv.KvStoreProvider;
 import io.quorate.kv.state.VersionedStore;
+import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.digest.DivergenceMark;
 import io.quorate.server.digest.Rebuild;
@@ -25,6 +26,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Finds out whether a stopped node can start on the files in its folder, and changes none. */
 public final class NodeTrial {
@@ -46,15 +49,28 @@ public final class NodeTrial {
         }
         EngineTrial.run(
                 storages,
-                new StorageContext(
-                        owner.cluster(),
-                        owner.node(),
-                        owner.engine(),
-                        log,
-                        Settings.defaults(storages)),
+                context(storages, log, owner),
                 someMembers(owner.node()),
-                Map.of(),
+                engine -> Map.of(),
                 state(folder));
+    }
+
+    /** The engine that writes each log in use, by its group's number; the newest comes last. */
+    public static SortedMap<Integer, String> engines(
+            StorageProvider storages, Path log, StorageReport owner) {
+        if (!owner.engine().equals(StoredGroup.CHANGED)) {
+            return new TreeMap<>(Map.of(Node.GROUP, owner.engine()));
+        }
+        try (StoredGroup stored =
+                StoredGroup.open(
+                        storages::openForTrial, context(storages, log, owner), Node.GROUP)) {
+            return new TreeMap<>(stored.enginesByLog());
+        }
+    }
+
+    private static StorageContext context(StorageProvider storages, Path log, StorageReport owner) {
+        return new StorageContext(
+                owner.cluster(), owner.node(), owner.engine(), log, Settings.defaults(storages));
     }
 
     private static StateMachine state(Path folder) {

@@ -31,6 +31,7 @@ final class Metrics implements AutoCloseable {
     private final TreeSet<Integer> peers = new TreeSet<>();
     private final TreeSet<Integer> links = new TreeSet<>();
     private final TreeSet<String> counters = new TreeSet<>();
+    private Gauge info;
     private StatusReply status;
     private KvStatistics statistics;
 
@@ -39,6 +40,7 @@ final class Metrics implements AutoCloseable {
         this.view = view;
         this.status = view.status();
         this.statistics = view.statistics();
+        this.info = bindInfo();
         bindProcess();
         bindNode();
         bindStore();
@@ -56,6 +58,10 @@ final class Metrics implements AutoCloseable {
     synchronized String scrape() {
         status = view.status();
         statistics = view.statistics();
+        if (!status.getEngine().equals(info.getId().getTag("engine"))) {
+            registry.remove(info);
+            info = bindInfo();
+        }
         status.getCountersMap().keySet().stream().filter(counters::add).forEach(this::bindCounter);
         status.getMembersList().stream()
                 .map(MemberStatus::getNode)
@@ -77,8 +83,8 @@ final class Metrics implements AutoCloseable {
         new FileDescriptorMetrics().bindTo(registry);
     }
 
-    private void bindNode() {
-        Gauge.builder("quorate.node.info", () -> 1)
+    private Gauge bindInfo() {
+        return Gauge.builder("quorate.node.info", () -> 1)
                 .description("The parts of the node; always 1.")
                 .tags(
                         Tags.of(
@@ -91,6 +97,14 @@ final class Metrics implements AutoCloseable {
                                 "store", status.getStore(),
                                 "version", status.getVersion()))
                 .register(registry);
+    }
+
+    private void bindNode() {
+        node("generation", "The number of changes of engine.", StatusReply::getGeneration);
+        node(
+                "engine.changing",
+                "1 during a change of engine.",
+                s -> s.getEngineChange().isEmpty() ? 0 : 1);
         node("running", "1 if the node takes part.", s -> s.getHealth().equals("running") ? 1 : 0);
         node("leading", "1 if the node believes that it leads.", s -> s.getLeading() ? 1 : 0);
         node("leader", "The leader that the node believes in; 0 if none.", StatusReply::getLeader);

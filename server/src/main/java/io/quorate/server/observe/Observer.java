@@ -6,8 +6,10 @@ import io.quorate.api.EngineListener;
 import io.quorate.kv.KvDatabase;
 import io.quorate.kv.protocol.KvSecurity;
 import io.quorate.kv.protocol.KvTls;
+import io.quorate.kv.v1.PastEvent;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.kv.v1.StatusRequest;
+import io.quorate.runtime.generation.Generation;
 import io.quorate.server.access.Gate;
 import io.quorate.server.thread.DaemonThreads;
 import java.util.Optional;
@@ -52,6 +54,20 @@ public final class Observer implements AutoCloseable {
     /** The listener for the events of the engine. */
     public EngineListener events() {
         return events;
+    }
+
+    /** Records that another engine serves the node. */
+    public void engineChanged(Generation generation) {
+        events.add(
+                PastEvent.newBuilder()
+                        .setKind("engine_changed")
+                        .setEpoch(generation.epochs())
+                        .setPosition(generation.start())
+                        .setDetail(
+                                "engine "
+                                        + generation.engine()
+                                        + " serves, generation "
+                                        + generation.number()));
     }
 
     /**

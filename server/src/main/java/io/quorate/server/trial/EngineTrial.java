@@ -3,17 +3,18 @@ package io.quorate.server.trial;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.EngineContext;
 import io.quorate.api.EngineLimits;
-import io.quorate.api.EngineProvider;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
-import io.quorate.api.Providers;
 import io.quorate.api.Settings;
 import io.quorate.api.StateMachine;
-import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
 import io.quorate.api.StorageProvider;
+import io.quorate.runtime.generation.Engines;
+import io.quorate.runtime.generation.StoredGroup;
+import io.quorate.runtime.generation.SwitchableEngine;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /**
  * Starts the engine of a stopped node on its storage, as the node would, and stops it at once. The
@@ -30,7 +31,7 @@ public final class EngineTrial {
      * Returns if the engine can start.
      *
      * @param members the members that the group began with
-     * @param settings the settings given to the engine
+     * @param settings the settings given to the engine of a name
      * @param state the state from which it would continue
      * @throws RuntimeException as the engine or its storage throws it at a start
      */
@@ -38,12 +39,12 @@ public final class EngineTrial {
             StorageProvider storages,
             StorageContext place,
             List<Member> members,
-            Map<String, String> settings,
+            Function<String, Map<String, String>> settings,
             StateMachine state) {
-        EngineProvider engines = Providers.engines().named(place.engine());
-        try (Storage storage = storages.openForTrial(place);
+        Engines engines = Engines.onClassPath(settings);
+        try (StoredGroup stored = StoredGroup.open(storages::openForTrial, place, GROUP);
                 ConsensusEngine engine =
-                        engines.create(
+                        SwitchableEngine.create(
                                 new EngineContext(
                                         place.cluster(),
                                         GROUP,
@@ -51,11 +52,15 @@ public final class EngineTrial {
                                         place.node(),
                                         Membership.initial(members),
                                         new SilentTransport(),
-                                        storage,
+                                        stored.storage(),
                                         state,
                                         EngineLimits.DEFAULT,
-                                        Settings.of(engines, settings),
-                                        0))) {
+                                        Settings.of(
+                                                engines.needed(stored.firstEngine()),
+                                                settings.apply(stored.firstEngine())),
+                                        0),
+                                stored.firstEngine(),
+                                engines)) {
             engine.start();
         }
     }

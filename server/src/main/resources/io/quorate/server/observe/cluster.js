@@ -1,15 +1,19 @@
 // The verdict on the cluster, what helps, and a card for each node.
 
 import { byId, element, show, showAttribute } from "./dom.js";
-import { ago, bytes, capital, duration, engineOf, number, term, time, withTimes } from "./words.js";
+import { ago, bytes, capital, duration, newest, number, term, time, withTimes } from "./words.js";
 
 const TONES = { healthy: "good", degraded: "warn", "read-only": "bad", "no leader": "warn", "no quorum": "bad", silent: "bad" };
 const SIGNS = { good: "✓", warn: "!", bad: "✕" };
 const COLOURS = { good: "#1a7f42", warn: "#c77700", bad: "#c4281f" };
 
+const STEPS = { asking: ", about to change", sealed: ", sealed", fetching: ", fetching the state", completing: ", taking its first snapshot" };
+
 export function showVerdict(cluster) {
   const { state, reasons } = cluster.verdict;
-  showHead(state, capital(state), [element("strong", {}, cluster.name), ` seen from node ${cluster.asked}`], reasons.map(withTimes));
+  const { engine, generation } = newest(cluster);
+  const served = engine ? ` on ${engine}, generation ${generation},` : "";
+  showHead(state, capital(state), [element("strong", {}, cluster.name), `${served} seen from node ${cluster.asked}`], reasons.map(withTimes));
   document.title = `${SIGNS[TONES[state]]} ${capital(state)}: ${cluster.name}`;
   byId("main").removeAttribute("data-old");
   showCommands("advice-list", cluster.advice);
@@ -86,7 +90,7 @@ function card(member, node, cluster) {
     : ["down", "stopped"].includes(member.condition) ? "bad" : "warn";
   const leads = member.node === cluster.verdict.leader && node.mode !== "standalone";
   const figures = [["address", node.endpoint || "unknown"],
-    ...answers ? present(member, node, leads, engineOf(cluster)) : absent(member)];
+    ...answers ? present(member, node, leads) : absent(member)];
   const page = pageOf(node, cluster);
   const place = member.node === cluster.asked ? "the node of this page"
     : page !== null ? element("a", { href: page }, `Page of node ${member.node}`) : null;
@@ -111,11 +115,12 @@ function condition(member, node) {
 
 const behind = member => member.lag === 0 ? "nothing" : number(member.lag);
 
-function present(member, node, leads, engine) {
+function present(member, node, leads) {
   const free = node.diskSize > 0 ? `, ${bytes(node.diskFree)} free` : "";
   const inCluster = [
-    leads ? ["term", term(node.epoch, engine)] : ["behind", behind(member)],
-    ["last contact", ago(member.sinceContactMillis)]];
+    leads ? ["term", term(node.epoch, node)] : ["behind", behind(member)],
+    ["last contact", ago(member.sinceContactMillis)],
+    ["engine", node.engine + (STEPS[node.engineChange] || "")]];
   return [
     ...node.mode === "standalone" ? [] : inCluster,
     ["keys", number(node.keys)],

@@ -1,7 +1,7 @@
 // What happened in the cluster, newest first. What several nodes tell, or one tells again, is one line.
 
 import { byId, element, show } from "./dom.js";
-import { capital, engineOf, nodes, term, time } from "./words.js";
+import { capital, newest, nodes, term, time } from "./words.js";
 
 const EVENTS_MAX = 200;
 
@@ -12,12 +12,12 @@ const INNER = new Set(["role_changed", "epoch_changed", "voted", "protocol", "sn
 const KEPT_MAX = 2000;
 
 let events = new Map();
-let engine = "";
+let serving = null;
 
 /** Adds what is new, and shows it. */
 export function addEvents(news, cluster) {
-  const isFirst = engine === "";
-  engine = engineOf(cluster);
+  const isFirst = serving === null;
+  serving = newest(cluster);
   news.forEach(event => events.set(`${event.node} ${event.atMillis} ${event.number}`, event));
   if (events.size > KEPT_MAX) {
     events = new Map([...events].sort(([, one], [, other]) => other.atMillis - one.atMillis).slice(0, KEPT_MAX));
@@ -37,7 +37,8 @@ export function showEvents() {
 
 function text(event) {
   if (event.event === "leader_changed" && event.leader !== 0) {
-    return `node ${event.leader} leads term ${term(event.epoch, engine)}`;
+    // Each engine counts terms in its own way.
+    return `node ${event.leader} leads${event.epoch > serving.epochOffset ? ` term ${term(event.epoch, serving)}` : ""}`;
   }
   return event.event === "started" ? `started, ${event.detail}` : event.detail;
 }

@@ -56,10 +56,12 @@ export function time(millis, seconds = false) {
 /** A text in which the server has put times as {milliseconds since 1970}. */
 export const withTimes = text => text.replace(/\{(\d+)\}/g, (all, millis) => time(Number(millis)));
 
-export const engineOf = cluster => cluster.nodes.find(node => node.node === cluster.asked).engine || "none";
+/** The status of a node that runs the cluster's newest engine. */
+export const newest = cluster => cluster.nodes.filter(node => node.role !== undefined)
+  .reduce((one, other) => other.generation > one.generation ? other : one);
 
-/** Paxos numbers its terms by the round and, in the lower 16 bits, the node that began it. */
-export const term = (epoch, engine) => number(engine === "paxos" ? Math.floor(epoch / 65536) : epoch);
+/** A term as the engine of a node counts it. Paxos has the node that began it in the lower 16 bits. */
+export const term = (epoch, node) => number(Math.floor((epoch - node.epochOffset) / (node.engine === "paxos" ? 65536 : 1)));
 
 export const capital = text => text.charAt(0).toUpperCase() + text.slice(1);
 

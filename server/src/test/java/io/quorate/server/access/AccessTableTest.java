@@ -66,6 +66,7 @@ class AccessTableTest {
                     Map.entry("Members", KvRole.ADMIN),
                     Map.entry("ChangeMembers", KvRole.ADMIN),
                     Map.entry("TransferLeadership", KvRole.ADMIN),
+                    Map.entry("ChangeEngine", KvRole.ADMIN),
                     Map.entry("TakeSnapshot", KvRole.ADMIN),
                     Map.entry("Backup", KvRole.ADMIN));
 

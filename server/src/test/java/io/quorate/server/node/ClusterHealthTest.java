@@ -9,7 +9,9 @@ import io.quorate.api.EngineStatus;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
+import io.quorate.api.Providers;
 import io.quorate.api.QuorumRule;
+import io.quorate.api.Settings;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.v1.ClusterHealthReply;
@@ -121,7 +123,8 @@ class ClusterHealthTest {
                                                 + heartbeat));
 
         assertThat(config.mistakes()).isEmpty();
-        assertThat(ClusterHealth.downAfter(NodeConfigs.of(config, NodeId.of(1))))
+        Map<String, String> given = NodeConfigs.of(config, NodeId.of(1)).engineSettings(engine);
+        assertThat(ClusterHealth.downAfter(Settings.of(Providers.engines().named(engine), given)))
                 .hasMillis(downAfterMillis);
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.api.Bytes;
+import io.quorate.kv.client.KvAdmin;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientConfig;
 import io.quorate.server.browser.Browser;
@@ -12,6 +13,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -92,6 +95,32 @@ class ClusterPageTest {
                 page.await(STATE + ".endsWith('does not answer')");
                 page.await(REASONS + ".includes('all below is as of ')");
             }
+        }
+    }
+
+    @Test
+    void pageFollowsAChangeOfEngine() throws Exception {
+        assumeTrue(Browser.program().isPresent(), Browser.MISSING);
+        try (TestNodes nodes =
+                        TestNodes.replicated(
+                                folder,
+                                3,
+                                "http.listen=localhost:0",
+                                "consensus.engine=paxos",
+                                "server.admin=local");
+                Browser browser = Browser.start(Files.createDirectory(folder.resolve("browser")));
+                Tab page = browser.open("http://" + nodes.node(1).httpAddress().orElseThrow());
+                KvAdmin admin = KvAdmin.create(KvClientConfig.of(List.of(nodes.address(1))))) {
+            String name = "document.getElementById('name').textContent";
+            page.await(name + ".includes('on paxos, generation 0')");
+
+            admin.changeEngine("raft", Map.of(), Set.of());
+
+            page.await(name + ".includes('on raft, generation 1') && " + STATE + " === 'Healthy'");
+            page.await("document.getElementById('events').textContent.includes('raft serves')");
+            page.await("/term[1-9]last/.test(document.getElementById('nodes').textContent)");
+            fits(page, "engine-changed");
+            assertThat(page.problems()).isEmpty();
         }
     }
 

@@ -69,8 +69,10 @@ class ForeignDirectoryTest {
     }
 
     @Test
-    void ofAnotherEngine() throws IOException {
-        refused("engine", "paxos", "raft", 1, "consensus.engine=paxos");
+    void butRunsTheEngineOfItsOwnData() {
+        try (Node node = start(1, "consensus.engine=paxos")) {
+            assertThat(node.engineStatus().orElseThrow().engine()).isEqualTo("raft");
+        }
     }
 
     @Test

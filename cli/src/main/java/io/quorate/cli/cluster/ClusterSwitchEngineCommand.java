@@ -1,0 +1,183 @@
+package io.quorate.cli.cluster;
+
+import io.quorate.api.NodeId;
+import io.quorate.cli.command.CommandRunner;
+import io.quorate.cli.command.ExitCode;
+import io.quorate.cli.command.OptionValues;
+import io.quorate.cli.command.UsageException;
+import io.quorate.kv.client.ClusterEngine;
+import io.quorate.kv.client.KvAdmin;
+import io.quorate.kv.client.KvClientConfig;
+import io.quorate.kv.v1.StatusReply;
+import io.quorate.server.json.Json;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+import picocli.CommandLine.Spec;
+
+/** {@code quorate cluster switch-engine}. */
+@Command(
+        name = "switch-engine",
+        description = {
+            "Changes the consensus engine of the running cluster, without a restart.",
+            "Writes pause for a moment, and clients repeat them. If a member cannot run the engine, nothing changes."
+        },
+        mixinStandardHelpOptions = true,
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  quorate cluster switch-engine paxos --dir my-cluster",
+            "  quorate cluster switch-engine paxos --set quorum=simple:2,2",
+            "  quorate cluster switch-engine raft --without 3 --json"
+        })
+final class ClusterSwitchEngineCommand implements Callable<Integer> {
+
+    private static final long PAUSE_MILLIS = 100;
+    private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(2);
+
+    @Spec private CommandSpec spec = CommandSpec.create();
+
+    @ParentCommand private ClusterCommandGroup cluster = new ClusterCommandGroup();
+
+    @Parameters(paramLabel = "ENGINE", description = "The next engine: raft, paxos, or a plugin's.")
+    private String engine = "";
+
+    @Option(
+            names = "--set",
+            paramLabel = "KEY=VALUE",
+            description =
+                    "A setting of that engine for all nodes, until the next change; it overrides their configs.")
+    private Map<String, String> settings = new TreeMap<>();
+
+    @Option(
+            names = "--without",
+            paramLabel = "NODE",
+            split = ",",
+            description =
+                    "A member that is down, and is not asked. It catches up when it is started again; if it runs an older build, upgrade it before that.")
+    private List<String> without = new ArrayList<>();
+
+    @Option(
+            names = "--wait",
+            paramLabel = "SECONDS",
+            description =
+                    "How long to show the progress of the nodes after the change (default: ${DEFAULT-VALUE} s); they complete it by themselves.")
+    private double seconds = 60;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        Duration patience = patience();
+        Set<NodeId> gone = without.stream().map(OptionValues::node).collect(Collectors.toSet());
+        if (engine.isBlank()) {
+            throw new UsageException("the engine's name is empty; name one, such as paxos");
+        }
+        KvClientConfig config = cluster.endpoints().config();
+        try (KvAdmin admin = cluster.endpoints().connectAdmin()) {
+            ClusterEngine before = admin.engine();
+            ClusterEngine after = admin.changeEngine(engine, engineSettings(), gone);
+            print(before, after, awaitNodes(config, after, patience));
+        }
+        return ExitCode.DONE;
+    }
+
+    private Duration patience() {
+        try {
+            return seconds == 0 ? Duration.ZERO : OptionValues.seconds("--wait", seconds);
+        } catch (IllegalArgumentException e) {
+            throw new UsageException(CommandRunner.message(e));
+        }
+    }
+
+    /** A key may be written in full, as in a config. */
+    private Map<String, String> engineSettings() {
+        String prefix = "consensus." + engine + ".";
+        Map<String, String> own = new TreeMap<>();
+        settings.forEach(
+                (key, value) ->
+                        own.put(
+                                key.startsWith(prefix) ? key.substring(prefix.length()) : key,
+                                value));
+        return own;
+    }
+
+    /** Shows each step of each node once, until all that answer have completed the change. */
+    private NodeReplies awaitNodes(KvClientConfig config, ClusterEngine after, Duration patience)
+            throws InterruptedException {
+        KvClientConfig brief =
+                new KvClientConfig(
+                        config.endpoints(),
+                        STATUS_TIMEOUT,
+                        config.followLeader(),
+                        config.protocol(),
+                        config.security());
+        long begun = System.nanoTime();
+        Set<String> shown = new HashSet<>();
+        while (true) {
+            NodeReplies nodes = NodeReplies.ask(brief, false);
+            List<String> steps =
+                    nodes.replies().values().stream()
+                            .flatMap(node -> EngineText.progress(node, after.generation()).stream())
+                            .toList();
+            steps.stream().filter(shown::add).forEach(spec.commandLine().getErr()::println);
+            if (steps.isEmpty() || System.nanoTime() - begun >= patience.toNanos()) {
+                return nodes;
+            }
+            Thread.sleep(PAUSE_MILLIS);
+        }
+    }
+
+    /** The members that have not reported the end of the change. */
+    private static List<Integer> pending(Collection<StatusReply> nodes, int generation) {
+        Set<Integer> pending = new TreeSet<>();
+        nodes.forEach(
+                node -> node.getMembersList().forEach(member -> pending.add(member.getNode())));
+        nodes.stream()
+                .filter(node -> EngineText.progress(node, generation).isEmpty())
+                .forEach(node -> pending.remove(node.getNode()));
+        return List.copyOf(pending);
+    }
+
+    private void print(ClusterEngine before, ClusterEngine after, NodeReplies nodes) {
+        PrintWriter out = spec.commandLine().getOut();
+        boolean changed = after.generation() != before.generation();
+        List<Integer> pending = pending(nodes.replies().values(), after.generation());
+        if (cluster.json()) {
+            out.println(
+                    new Json()
+                            .put("changed", changed)
+                            .put("previousEngine", before.name())
+                            .put("engine", after.name())
+                            .put("generation", after.generation())
+                            .put("position", after.start())
+                            .put("pending", pending));
+            return;
+        }
+        out.println(
+                (changed
+                                ? "switched from " + before.name() + " to "
+                                : "nothing to do: the engine is ")
+                        + after.name()
+                        + ", generation "
+                        + after.generation());
+        pending.forEach(
+                node ->
+                        out.println(
+                                "node "
+                                        + node
+                                        + " has not confirmed it yet; it follows by itself when it runs"));
+        EngineText.configNote(nodes.replies().values(), after.name()).ifPresent(out::println);
+    }
+}

@@ -1,0 +1,99 @@
+package io.quorate.kv.client;
+
+import io.quorate.admin.v1.ChangeEngineRequest;
+import io.quorate.admin.v1.MembersReply;
+import io.quorate.admin.v1.MembersRequest;
+import io.quorate.kv.KvErrorCode;
+import io.quorate.kv.OutcomeUnknownException;
+import io.quorate.kv.client.AdminCalls.Effect;
+import io.quorate.kv.protocol.KvMethod;
+import java.util.Set;
+
+/**
+ * Asks for a cluster's engine, and changes it. A request names the generation that it ends, so it
+ * can be repeated when its outcome is unknown.
+ */
+final class EngineCalls {
+
+    private static final Set<String> RETRIABLE =
+            Set.of(KvErrorCode.UNAVAILABLE, KvErrorCode.OVERLOADED, KvErrorCode.NO_QUORUM);
+
+    private final AdminCalls calls;
+
+    EngineCalls(AdminCalls calls) {
+        this.calls = calls;
+    }
+
+    ClusterEngine present(long deadline) {
+        MembersReply reply =
+                calls.ask(
+                        KvMethod.MEMBERS,
+                        MembersRequest.getDefaultInstance(),
+                        Effect.NONE,
+                        deadline);
+        if (!reply.hasEngine()) {
+            throw new KvClientException(
+                    KvErrorCode.INVALID_UNSUPPORTED,
+                    "node "
+                            + reply.getNode()
+                            + " runs an older build, which cannot change its engine; upgrade all nodes first");
+        }
+        return ClusterEngine.of(reply.getEngine());
+    }
+
+    ClusterEngine change(ChangeEngineRequest.Builder wanted) {
+        long deadline = calls.deadline();
+        ClusterEngine before = present(deadline);
+        ChangeEngineRequest request = wanted.setExpectedGeneration(before.generation()).build();
+        return fulfils(before, request) ? before : change(request, deadline);
+    }
+
+    private ClusterEngine change(ChangeEngineRequest request, long deadline) {
+        boolean mayBeDone = false;
+        while (true) {
+            try {
+                return ClusterEngine.of(
+                        calls.ask(KvMethod.CHANGE_ENGINE, request, Effect.SOME, deadline));
+            } catch (OutcomeUnknownException e) {
+                mayBeDone = true;
+                if (isOver(deadline)) {
+                    throw e;
+                }
+            } catch (KvClientException e) {
+                if (isOver(deadline) || !RETRIABLE.contains(e.code())) {
+                    if (!mayBeDone) {
+                        throw e;
+                    }
+                    return earlierOutcome(request, e, deadline);
+                }
+            }
+            AdminCalls.pause(deadline);
+        }
+    }
+
+    /** The refusal of a repetition says nothing about the earlier attempt. */
+    private ClusterEngine earlierOutcome(
+            ChangeEngineRequest request, KvClientException refusal, long deadline) {
+        ClusterEngine now;
+        try {
+            now = present(deadline);
+        } catch (KvClientException e) {
+            throw new OutcomeUnknownException(String.valueOf(e.getMessage()));
+        }
+        if (!fulfils(now, request)) {
+            throw new OutcomeUnknownException(
+                    "the leader was lost during the change, and a second attempt was refused: "
+                            + refusal.getMessage());
+        }
+        return now;
+    }
+
+    private static boolean fulfils(ClusterEngine engine, ChangeEngineRequest request) {
+        return engine.name().equals(request.getEngine())
+                && engine.settings().equals(request.getSettingsMap());
+    }
+
+    private static boolean isOver(long deadline) {
+        return deadline - System.nanoTime() <= 0;
+    }
+}
