@@ -19,11 +19,9 @@ class ChangingEnginesTest {
 
     private static final int WORLDS = Integer.getInteger("quorate.sim.worlds", 150);
 
-    /** Some of the mistakes need thousands of worlds: ask for more to find them. */
+    /** The search for a mistake ends with the first world that shows it. */
     private static final int WORLDS_FOR_A_MISTAKE =
-            Integer.getInteger("quorate.planted.worlds", 200);
-
-    private static final int FOUND_MIN = 10;
+            Integer.getInteger("quorate.planted.worlds", 2_000);
 
     private static final Path SOURCES =
             Path.of("../consensus-runtime/src/main/java/io/quorate/runtime/generation");
@@ -53,7 +51,7 @@ class ChangingEnginesTest {
                         .toList();
         int found = mistakes.size() - missed.size();
         System.out.println("planted mistakes found: " + found + "/" + mistakes.size());
-        assertThat(found).as("missed: %s", missed).isGreaterThanOrEqualTo(FOUND_MIN);
+        assertThat(missed).isEmpty();
     }
 
     private boolean isFound(PlantedMistake mistake) {

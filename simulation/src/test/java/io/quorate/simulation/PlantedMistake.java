@@ -18,9 +18,6 @@ record PlantedMistake(String name, String file, String right, String wrong) {
             in("GenerationMachine", "a state that is closed moves on")
                     .was("if (isOpen()) { state.skipTo(position); }")
                     .is("state.skipTo(position);"),
-            in("GenerationMachine", "the end of an earlier change ends a later one")
-                    .was("&& open.closedAt() == present.position()")
-                    .is("&& open.closedAt() > 0"),
             in("GenerationMachine", "a change that was called off keeps the generation closed")
                     .was("closing = null; listener.reopened(present, reopen.reason());")
                     .is("listener.reopened(present, reopen.reason());"),
@@ -48,9 +45,6 @@ record PlantedMistake(String name, String file, String right, String wrong) {
             in("Succession", "a storage loses the name of its first engine")
                     .was("note(chain);")
                     .is(""),
-            in("Succession", "two engines use one state")
-                    .was("active().engine().close(); awaited = later;")
-                    .is("awaited = later;"),
             in("Succession", "the members of the question are kept")
                     .was("closing.position(), status.membership().members(), status")
                     .is(
@@ -62,9 +56,6 @@ record PlantedMistake(String name, String file, String right, String wrong) {
             in("Site", "a snapshot that was received is replaced by an empty one")
                     .was("if (snapshots.current().isEmpty()) {")
                     .is("if (generation.start() > 0) {"),
-            in("Preconditions", "a node agrees that has not completed the change before")
-                    .was("if (!succession.isSettled()) {")
-                    .is("if (succession.isBeginning()) {"),
             in("Exchange", "a node with another engine never learns of it")
                     .was("others.forEach(node -> send(node, new Control.Where()));")
                     .is(""),

@@ -54,7 +54,7 @@ sealed interface Seal {
      */
     record Reopen(long closedAt, String reason) implements Seal {}
 
-    /** Moves the state of an idle group into a new generation, so that it can take a snapshot. */
+    /** Does nothing but take a position, so that an idle group moves on. */
     record Blank() implements Seal {}
 
     /** Whether a command is a seal. */

@@ -5,6 +5,7 @@ import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
+import io.quorate.api.ProposalResult;
 import io.quorate.api.StateMachine;
 import io.quorate.runtime.Invariant;
 import io.quorate.runtime.generation.GenerationMachine.Closing;
@@ -199,10 +200,20 @@ final class Succession implements GenerationMachine.Listener {
                 () -> {
                     boolean isNext = next.number() == active().generation().number() + 1;
                     if (isNext && awaited == null) {
+                        spreadEnd();
                         awaited = next;
                         host.look();
                     }
                 });
+    }
+
+    /**
+     * Followers learn of a decision with the next proposal, or else only with the next heartbeat.
+     */
+    private void spreadEnd() {
+        if (active().engine().status().leading()) {
+            propose(active(), new Seal.Blank());
+        }
     }
 
     // ---- the steps, each of which may be tried again ----
@@ -228,6 +239,10 @@ final class Succession implements GenerationMachine.Listener {
         boolean isDue = lanes.nanoTime() - closedNanos > PATIENCE_NANOS;
         // The members in it are those in force when as much was decided.
         boolean isRecent = Math.min(status.decided(), status.applied()) >= closing.position();
+        if (!isRecent && status.leading()) {
+            // An engine without work may be slow to renew its status.
+            propose(stage, new Seal.Blank());
+        }
         if (!isRecent || !(status.leading() || isDue)) {
             return;
         }
@@ -239,7 +254,14 @@ final class Succession implements GenerationMachine.Listener {
         isProposing = true;
         stage.engine()
                 .propose(seal.encode())
-                .whenComplete((result, failure) -> lanes.loop(() -> isProposing = false));
+                .whenComplete((result, failure) -> lanes.loop(() -> proposed(result)));
+    }
+
+    private void proposed(@Nullable ProposalResult result) {
+        isProposing = false;
+        if (result instanceof ProposalResult.Decided) {
+            host.look();
+        }
     }
 
     /** No command counts any more, so every change of members that was confirmed is in force. */

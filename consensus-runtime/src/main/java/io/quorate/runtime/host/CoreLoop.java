@@ -326,6 +326,10 @@ final class CoreLoop<M> implements Loop<M> {
             return;
         }
         asked.run();
+        outbox.introduced();
+        if (campaigns) {
+            missLeader();
+        }
     }
 
     /** Gives the core the ticks until now. */

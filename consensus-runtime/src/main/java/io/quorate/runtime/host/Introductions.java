@@ -156,12 +156,16 @@ final class Introductions {
 
     /** Whether this node may send to {@code peer}. If not, it soon introduces itself there. */
     boolean mayTell(NodeId peer) {
-        boolean known = knownTo.contains(peer) && acquaintances.isEstablished();
+        boolean known = isKnownTo(peer);
         if (!known) {
             toIntroduceTo.add(peer);
             counters.add(Count.MESSAGES_WITHHELD);
         }
         return known;
+    }
+
+    boolean isKnownTo(NodeId peer) {
+        return knownTo.contains(peer) && acquaintances.isEstablished();
     }
 
     /** Whether more than half of so many members would take messages of this node. */

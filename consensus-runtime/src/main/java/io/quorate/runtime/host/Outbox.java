@@ -11,6 +11,8 @@ import io.quorate.runtime.host.Counters.Count;
 import io.quorate.runtime.host.EffectBatch.Outgoing;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Invariant: a message leaves only when the log is durable up to its {@code afterLsn}.
  *
  * <p>Invariant: no message leaves for a peer that does not know this life of the node. It is
- * dropped.
+ * dropped; after a change of engines the newest one waits, since clients wait for the first
+ * election.
  *
  * @param <M> the core's messages
  */
@@ -37,6 +40,7 @@ final class Outbox<M> {
     private final Counters counters;
     private final Introductions introductions;
     private final ArrayDeque<Outgoing<M>> waiting = new ArrayDeque<>();
+    private final Map<NodeId, Outgoing<M>> withheld = new TreeMap<>();
     private @Nullable M encoded;
     private Bytes encoding = Bytes.EMPTY;
 
@@ -87,7 +91,21 @@ final class Outbox<M> {
         forget();
     }
 
+    /** Sends the messages that waited for introductions which are complete now. */
+    void introduced() {
+        List<Outgoing<M>> ready =
+                withheld.values().stream()
+                        .filter(each -> introductions.isKnownTo(each.to()))
+                        .toList();
+        for (Outgoing<M> outgoing : ready) {
+            withheld.remove(outgoing.to());
+            send(outgoing);
+        }
+        forget();
+    }
+
     void clear() {
+        withheld.clear();
         waiting.clear();
         forget();
     }
@@ -95,6 +113,9 @@ final class Outbox<M> {
     /** One message to several peers is encoded once. */
     private void send(Outgoing<M> outgoing) {
         if (!introductions.mayTell(outgoing.to())) {
+            if (context.generation() > 0) {
+                withheld.put(outgoing.to(), outgoing);
+            }
             return;
         }
         if (outgoing.message() != encoded) {

@@ -145,6 +145,9 @@ final class WalInspection {
         if (name.endsWith(AtomicFile.TEMPORARY_SUFFIX)) {
             return "a temporary file of an interrupted write";
         }
+        if (NoteFile.isName(name)) {
+            return "a note beside the log";
+        }
         if (FileSnapshotStore.isSnapshotName(name)) {
             return "a snapshot, or one that is being received";
         }

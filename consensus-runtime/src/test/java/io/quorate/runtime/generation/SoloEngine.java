@@ -71,6 +71,7 @@ final class SoloEngine implements ConsensusEngine {
     private final Provider provider;
     private final EngineContext context;
     private long position;
+    private volatile boolean closed;
 
     /** What a change of members gives, which this node itself has not seen decided. */
     private volatile @Nullable Membership others;
@@ -173,6 +174,10 @@ final class SoloEngine implements ConsensusEngine {
 
     @Override
     public void close() {
-        // Nothing is held.
+        closed = true;
+    }
+
+    boolean isClosed() {
+        return closed;
     }
 }

@@ -19,6 +19,7 @@ import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
 import io.quorate.api.Settings;
+import io.quorate.api.SnapshotInfo;
 import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
 import io.quorate.api.Transport;
@@ -206,6 +207,32 @@ class SwitchableEngineTest {
         post.deliver(new Control.Answer(again.id(), "", false));
 
         assertThat(in(outcome).number()).isEqualTo(1);
+    }
+
+    @Test
+    void isNotReadyBeforeThePreviousChangeIsComplete() throws Exception {
+        begin();
+        in(first).propose(CLOSE.encode());
+        in(served);
+        assertThat(post.next()).isInstanceOf(Control.Here.class);
+
+        post.deliver(new Control.Question(7, 1, "next", 1, Map.of(), MEMBERS, Bytes.EMPTY));
+
+        assertThat(((Control.Answer) post.next()).problem()).contains("has not completed");
+    }
+
+    @Test
+    void closesItsEngineBeforeALaterOneGetsTheState() throws Exception {
+        CompletableFuture<Boolean> wasClosed = new CompletableFuture<>();
+        startNext = started -> wasClosed.complete(first.join().isClosed());
+        begin();
+
+        post.deliver(
+                new Control.Here(
+                        new Generation(3, "next", Map.of(), MEMBERS, 9, 0, 0, 0, "first"),
+                        new SnapshotInfo(10, Bytes.EMPTY, 0, 0)));
+
+        assertThat(in(wasClosed)).isTrue();
     }
 
     @Test

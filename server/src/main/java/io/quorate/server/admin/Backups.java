@@ -12,6 +12,8 @@ import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.thread.DaemonThreads;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
@@ -124,7 +126,11 @@ public final class Backups implements AutoCloseable {
                                 "there is nothing to save: no write was decided yet")
                         .asException();
             }
-            return BackupSource.copy(view, config.dataDirectory());
+            // A node that keeps everything in memory has no folder.
+            Path own = config.dataDirectory();
+            return BackupSource.copy(
+                    view,
+                    Files.isDirectory(own) ? own : Path.of(System.getProperty("java.io.tmpdir")));
         }
     }
 

@@ -107,10 +107,10 @@ class SwitchEngineTest {
         switchTo("raft");
         switchTo("paxos");
         assertThat(switchTo("paxos").generation()).as("nothing to do").isEqualTo(3);
-        admin.changeEngine("paxos", Map.of("quorum", "simple:3,1"), Set.of());
+        admin.changeEngine("paxos", Map.of("quorum", "simple:3,2"), Set.of());
 
         awaitGeneration(4, 1, 2, 3);
-        assertThat(status(2).getQuorum()).isEqualTo("simple:3,1");
+        assertThat(status(2).getQuorum()).isEqualTo("simple:3,2");
     }
 
     @Test
@@ -118,7 +118,7 @@ class SwitchEngineTest {
         start(3);
         int odd = nodes.follower();
         nodes.stop(odd);
-        nodes.start(odd, "consensus.paxos.quorum=simple:3,1");
+        nodes.start(odd, "consensus.paxos.quorum=simple:3,2");
 
         refused("paxos", Map.of(), Set.of(), "node " + odd + " has other settings");
         refused("zab", Map.of(), Set.of(), "has no engine 'zab'");
