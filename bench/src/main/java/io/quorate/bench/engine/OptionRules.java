@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** Checks options; each method throws an {@link IllegalArgumentException} that names the option. */
-final class OptionRules {
+public final class OptionRules {
 
     static final int NODES_MAX = 9;
     private static final int SIZE_MAX = 1 << 20;
@@ -16,20 +16,20 @@ final class OptionRules {
 
     private OptionRules() {}
 
-    static void require(boolean holds, String problem) {
+    public static void require(boolean holds, String problem) {
         if (!holds) {
             throw new IllegalArgumentException(problem);
         }
     }
 
-    static <T> List<T> once(String option, List<T> values) {
+    public static <T> List<T> once(String option, List<T> values) {
         require(
                 values.stream().distinct().count() == values.size(),
                 option + " has a value twice: " + values);
         return List.copyOf(values);
     }
 
-    static void inRange(String option, List<Integer> values, int max) {
+    public static void inRange(String option, List<Integer> values, int max) {
         for (int value : values) {
             require(
                     value >= 1 && value <= max,
@@ -68,7 +68,7 @@ final class OptionRules {
                 "--confidence " + confidence + " is not between 0 and 1");
     }
 
-    static void checkFolder(String option, Path directory) {
+    public static void checkFolder(String option, Path directory) {
         require(
                 Files.isDirectory(directory) && Files.isWritable(directory),
                 option + " " + directory + " is no folder that can be written to");

@@ -5,28 +5,23 @@ import io.quorate.bench.failover.FailoverReport.Findings;
 import io.quorate.bench.failover.ServerCluster.ServerStatus;
 import java.io.IOException;
 import java.util.BitSet;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** A cluster and the writes made to it; its leader can be killed any number of times. */
 final class MeasuredCluster implements AutoCloseable {
 
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(120);
-    private static final long POLL_MILLIS = 20;
     private static final long LEAD_IN_MILLIS = 500;
     private static final long LEAD_OUT_MILLIS = 300;
     private static final int ATTEMPTS_MAX = 5;
 
     private final Combination combination;
     private final ServerCluster servers;
+    private final ClusterWaits waits;
     private final int outstanding;
     private final Consumer<String> progress;
     private final WriteLog log = new WriteLog();
@@ -38,6 +33,7 @@ final class MeasuredCluster implements AutoCloseable {
             Consumer<String> progress) {
         this.combination = combination;
         this.servers = servers;
+        this.waits = new ClusterWaits(combination.toString(), servers);
         this.outstanding = outstanding;
         this.progress = progress;
     }
@@ -55,37 +51,7 @@ final class MeasuredCluster implements AutoCloseable {
     }
 
     void start() throws IOException, InterruptedException {
-        for (NodeId node : servers.nodes()) {
-            servers.start(node);
-        }
-        for (NodeId node : servers.nodes()) {
-            await("node " + node + " to answer", () -> servers.status(node).isPresent());
-        }
-        await("a leader", () -> leader().isPresent());
-    }
-
-    /** The node that leads the newest epoch. */
-    private Optional<NodeId> leader() {
-        Map<NodeId, ServerStatus> leading = new HashMap<>();
-        for (NodeId node : servers.nodes()) {
-            servers.status(node)
-                    .filter(ServerStatus::leading)
-                    .ifPresent(status -> leading.put(node, status));
-        }
-        return leading.entrySet().stream()
-                .max(Comparator.comparing(entry -> entry.getValue().epoch()))
-                .map(Map.Entry::getKey);
-    }
-
-    private NodeId awaitLeader() throws InterruptedException {
-        Set<NodeId> found = new HashSet<>();
-        await(
-                "a leader",
-                () -> {
-                    leader().ifPresent(found::add);
-                    return !found.isEmpty();
-                });
-        return found.iterator().next();
+        waits.start();
     }
 
     /** Kills the leader under load, and lets it come back. */
@@ -108,20 +74,20 @@ final class MeasuredCluster implements AutoCloseable {
         int acknowledged = log.acknowledged();
         int unknown = log.unknown();
         int refused = log.refused();
-        try (WriteLoad load = new WriteLoad(servers, log, outstanding)) {
+        try (WriteLoad load = new WriteLoad(servers::write, log, outstanding)) {
             Timeline timeline = load.timeline();
-            await("writes to be served", () -> isServed(load));
+            waits.await("writes to be served", () -> isServed(load));
             TimeUnit.MILLISECONDS.sleep(LEAD_IN_MILLIS);
-            NodeId leader = awaitLeader();
+            NodeId leader = waits.awaitLeader();
             long epoch = servers.status(leader).map(ServerStatus::epoch).orElse(Long.MAX_VALUE);
             long killed = System.nanoTime();
             servers.kill(leader);
             long gone = System.nanoTime();
-            NodeId successor = awaitLeader();
+            NodeId successor = waits.awaitLeader();
             long elected = System.nanoTime();
             long first = awaitFirst(load, gone);
             TimeUnit.MILLISECONDS.sleep(LEAD_OUT_MILLIS);
-            long caughtUp = restart(leader);
+            long caughtUp = waits.restart(leader);
             load.end();
             boolean wasLeader =
                     servers.status(successor).map(ServerStatus::epoch).orElse(0L) > epoch;
@@ -157,7 +123,7 @@ final class MeasuredCluster implements AutoCloseable {
     }
 
     private long awaitFirst(WriteLoad load, long gone) throws InterruptedException {
-        await(
+        waits.await(
                 "a write to be served after the leader was killed",
                 () -> {
                     load.check();
@@ -167,31 +133,9 @@ final class MeasuredCluster implements AutoCloseable {
         return first.orElseThrow();
     }
 
-    /** Starts a node, and returns how many nanoseconds it took until it had caught up. */
-    private long restart(NodeId node) throws IOException, InterruptedException {
-        long started = System.nanoTime();
-        servers.start(node);
-        await("node " + node + " to come back", () -> servers.status(node).isPresent());
-        long decided = decided();
-        await("node " + node + " to catch up", () -> hasApplied(node, decided));
-        return System.nanoTime() - started;
-    }
-
-    private boolean hasApplied(NodeId node, long position) {
-        return servers.status(node).filter(now -> now.applied() >= position).isPresent();
-    }
-
-    private long decided() {
-        long decided = 0;
-        for (NodeId node : servers.nodes()) {
-            decided = Math.max(decided, servers.status(node).map(ServerStatus::decided).orElse(0L));
-        }
-        return decided;
-    }
-
     /** Reads the writes that every node holds. */
     Findings verify() throws InterruptedException {
-        await(combination + ": all nodes to hold the same positions", this::isSettled);
+        waits.awaitSamePositions();
         BitSet lost = new BitSet();
         BitSet uncalledFor = new BitSet();
         Set<String> digests = new HashSet<>();
@@ -203,26 +147,6 @@ final class MeasuredCluster implements AutoCloseable {
             digests.add(servers.digest(node));
         }
         return new Findings(lost.cardinality(), uncalledFor.cardinality(), digests.size() == 1);
-    }
-
-    private boolean isSettled() {
-        long decided = decided();
-        return servers.nodes().stream().allMatch(node -> hasApplied(node, decided));
-    }
-
-    private void await(String what, BooleanSupplier condition) throws InterruptedException {
-        long deadline = System.nanoTime() + PATIENCE_NANOS;
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - deadline > 0) {
-                throw new IllegalStateException(
-                        combination
-                                + ": waited "
-                                + TimeUnit.NANOSECONDS.toSeconds(PATIENCE_NANOS)
-                                + " s in vain for "
-                                + what);
-            }
-            TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
-        }
     }
 
     private static double millis(long nanos) {

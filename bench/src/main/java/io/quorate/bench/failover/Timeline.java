@@ -3,15 +3,16 @@ package io.quorate.bench.failover;
 import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
+import org.HdrHistogram.Histogram;
 
 /** When the writes of a round were begun and acknowledged. Can be used by many threads. */
-final class Timeline {
+public final class Timeline {
 
     private static final long BUCKET_NANOS = 10_000_000;
 
     /** A time in which nothing was acknowledged. */
-    record Gap(long beginNanos, long endNanos) {
-        long nanos() {
+    public record Gap(long beginNanos, long endNanos) {
+        public long nanos() {
             return endNanos - beginNanos;
         }
     }
@@ -20,7 +21,7 @@ final class Timeline {
     private long[] ended = new long[1024];
     private int size;
 
-    synchronized void acknowledged(long begunNanos, long endedNanos) {
+    public synchronized void acknowledged(long begunNanos, long endedNanos) {
         if (size == begun.length) {
             begun = Arrays.copyOf(begun, 2 * size);
             ended = Arrays.copyOf(ended, 2 * size);
@@ -30,12 +31,35 @@ final class Timeline {
         size++;
     }
 
-    synchronized int size() {
+    public synchronized int size() {
         return size;
     }
 
+    /** Hands over all that was noted so far, so that its analysis holds up no writer. */
+    public synchronized Timeline drain() {
+        Timeline past = new Timeline();
+        past.begun = begun;
+        past.ended = ended;
+        past.size = size;
+        begun = new long[begun.length];
+        ended = new long[ended.length];
+        size = 0;
+        return past;
+    }
+
+    /** The latencies, in nanoseconds, of the writes acknowledged from one moment to another. */
+    public synchronized Histogram latencies(long fromNanos, long toNanos) {
+        Histogram latencies = new Histogram(3);
+        for (int i = 0; i < size; i++) {
+            if (ended[i] - fromNanos >= 0 && ended[i] - toNanos < 0) {
+                latencies.recordValue(ended[i] - begun[i]);
+            }
+        }
+        return latencies;
+    }
+
     /** When the first of the writes that were begun at {@code nanos} or later was acknowledged. */
-    synchronized OptionalLong firstBegunFrom(long nanos) {
+    public synchronized OptionalLong firstBegunFrom(long nanos) {
         long first = Long.MAX_VALUE;
         for (int i = 0; i < size; i++) {
             if (begun[i] - nanos >= 0) {
@@ -46,7 +70,7 @@ final class Timeline {
     }
 
     /** The longest time without an acknowledgement between two moments. */
-    synchronized Gap longestGap(long fromNanos, long toNanos) {
+    public synchronized Gap longestGap(long fromNanos, long toNanos) {
         long[] ends = Arrays.copyOf(ended, size + 2);
         ends[size] = fromNanos;
         ends[size + 1] = toNanos;
@@ -65,8 +89,19 @@ final class Timeline {
         return longest;
     }
 
+    /** Adds its writes to counts for each 10 ms since a moment before all of them. */
+    public synchronized void addTo(List<Integer> buckets, long originNanos) {
+        for (int i = 0; i < size; i++) {
+            int bucket = Math.toIntExact((ended[i] - originNanos) / BUCKET_NANOS);
+            while (buckets.size() <= bucket) {
+                buckets.add(0);
+            }
+            buckets.set(bucket, buckets.get(bucket) + 1);
+        }
+    }
+
     /** How many writes were acknowledged in each 10 ms from one moment to another. */
-    synchronized List<Integer> buckets(long fromNanos, long toNanos) {
+    public synchronized List<Integer> buckets(long fromNanos, long toNanos) {
         int[] buckets = new int[(int) Math.max(1, (toNanos - fromNanos) / BUCKET_NANOS)];
         for (int i = 0; i < size; i++) {
             long at = ended[i] - fromNanos;

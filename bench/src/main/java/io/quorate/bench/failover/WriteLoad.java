@@ -3,23 +3,26 @@ package io.quorate.bench.failover;
 import io.quorate.bench.failover.ServerCluster.WriteOutcome;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Threads that write one number after the other, each as soon as its previous write has ended. */
-final class WriteLoad implements AutoCloseable {
+public final class WriteLoad implements AutoCloseable {
 
     private static final long PAUSE_AFTER_REFUSAL_MILLIS = 10;
 
-    private final ServerCluster cluster;
+    private final LongFunction<CompletableFuture<WriteOutcome>> target;
     private final WriteLog log;
     private final Timeline timeline = new Timeline();
     private final List<Thread> writers = new ArrayList<>();
     private volatile boolean ending;
     private volatile @Nullable Throwable failure;
 
-    WriteLoad(ServerCluster cluster, WriteLog log, int outstanding) {
-        this.cluster = cluster;
+    public WriteLoad(
+            LongFunction<CompletableFuture<WriteOutcome>> target, WriteLog log, int outstanding) {
+        this.target = target;
         this.log = log;
         for (int i = 0; i < outstanding; i++) {
             Thread writer = new Thread(this::write, "writer-" + i);
@@ -29,7 +32,7 @@ final class WriteLoad implements AutoCloseable {
         writers.forEach(Thread::start);
     }
 
-    Timeline timeline() {
+    public Timeline timeline() {
         return timeline;
     }
 
@@ -38,7 +41,7 @@ final class WriteLoad implements AutoCloseable {
             while (!ending) {
                 int number = log.begin();
                 long begun = System.nanoTime();
-                WriteOutcome end = cluster.write(number).get();
+                WriteOutcome end = target.apply(number).get();
                 log.end(number, end);
                 if (end == WriteOutcome.ACKNOWLEDGED) {
                     timeline.acknowledged(begun, System.nanoTime());
@@ -58,7 +61,7 @@ final class WriteLoad implements AutoCloseable {
      *
      * @throws IllegalStateException with the reason
      */
-    void check() {
+    public void check() {
         Throwable cause = failure;
         if (cause != null) {
             throw new IllegalStateException("cannot write: " + cause.getMessage(), cause);
@@ -66,7 +69,7 @@ final class WriteLoad implements AutoCloseable {
     }
 
     /** Begins no further writes, and waits for those in flight. */
-    void end() throws InterruptedException {
+    public void end() throws InterruptedException {
         ending = true;
         for (Thread writer : writers) {
             writer.join();

@@ -4,7 +4,7 @@ import io.quorate.bench.failover.ServerCluster.WriteOutcome;
 import java.util.BitSet;
 
 /** How each write to a cluster has ended. Can be used by many threads. */
-final class WriteLog {
+public final class WriteLog {
 
     private final BitSet acknowledged = new BitSet();
     private final BitSet refused = new BitSet();
@@ -12,11 +12,11 @@ final class WriteLog {
     private int begun;
 
     /** The next number to write. */
-    synchronized int begin() {
+    public synchronized int begin() {
         return begun++;
     }
 
-    synchronized void end(int number, WriteOutcome ending) {
+    public synchronized void end(int number, WriteOutcome ending) {
         switch (ending) {
             case ACKNOWLEDGED:
                 acknowledged.set(number);
@@ -29,27 +29,27 @@ final class WriteLog {
         }
     }
 
-    synchronized int acknowledged() {
+    public synchronized int acknowledged() {
         return acknowledged.cardinality();
     }
 
-    synchronized int refused() {
+    public synchronized int refused() {
         return refused.cardinality();
     }
 
-    synchronized int unknown() {
+    public synchronized int unknown() {
         return unknown;
     }
 
     /** The acknowledged writes that are not among {@code held}. */
-    synchronized BitSet lost(BitSet held) {
+    public synchronized BitSet lost(BitSet held) {
         BitSet lost = (BitSet) acknowledged.clone();
         lost.andNot(held);
         return lost;
     }
 
     /** The numbers in {@code held} that were refused, or never written. */
-    synchronized BitSet uncalledFor(BitSet held) {
+    public synchronized BitSet uncalledFor(BitSet held) {
         BitSet called = (BitSet) refused.clone();
         called.flip(0, begun);
         BitSet uncalledFor = (BitSet) held.clone();
