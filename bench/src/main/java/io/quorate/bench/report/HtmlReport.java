@@ -23,6 +23,7 @@ public final class HtmlReport {
                     "glance.js",
                     "engines.js",
                     "failover.js",
+                    "switch.js",
                     "transports.js",
                     "report.js");
 
@@ -31,8 +32,8 @@ public final class HtmlReport {
     /**
      * The content of a page.
      *
-     * @param kind the view of the page that fits: {@code engines}, {@code failover} or {@code
-     *     transport}
+     * @param kind the view of the page that fits: {@code engines}, {@code failover}, {@code switch}
+     *     or {@code transport}
      * @param result a record with a {@link Machine} {@code machine} and its {@code options}
      * @param negligible the ratio up to which there is no difference worth a word
      */

@@ -58,7 +58,8 @@ function extent(values) {
 
 // ---- the plot ----
 
-// Series: [{points: [[x, y]], low: [[x, y]], high: [[x, y]], dots: [[x, y]]}], each part optional.
+// Series: [{points: [[x, y]], low: [[x, y]], high: [[x, y]], dots: [[x, y]], color}], each part optional;
+// color is a place in the legend, by default that of the series.
 function plot(title, xTitle, yTitle, xScale, yScale, series) {
   const svg = drawn("svg", { role: "img", "aria-label": `${title}: ${yTitle} by ${xTitle}` });
   plots.push(() => draw(svg, xTitle, yTitle, xScale, yScale, series));
@@ -88,7 +89,7 @@ function draw(svg, xTitle, yTitle, xScale, yScale, series) {
   const middle = (height + top - bottom) / 2;
   svg.append(drawn("text", { x: (width + left - right) / 2, y: height - 6, "text-anchor": "middle" }, xTitle));
   svg.append(drawn("text", { x: 12, y: middle, "text-anchor": "middle", transform: `rotate(-90 12 ${middle})` }, yTitle));
-  series.forEach((each, index) => drawSeries(svg, each, `var(--c${index % COLORS})`, x, y));
+  series.forEach((each, index) => drawSeries(svg, each, `var(--c${(each.color ?? index) % COLORS})`, x, y));
 }
 
 function drawSeries(svg, { points, low, high, dots }, color, x, y) {

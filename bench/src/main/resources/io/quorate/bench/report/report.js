@@ -3,11 +3,12 @@
 const VIEWS = {
   engines: ["Engines, transports and storages side by side", showEngines],
   failover: ["The leader killed under load", showFailover],
+  switch: ["The engine changed under load", showSwitch],
   transport: ["Transports side by side", showTransports],
 };
 
 const UNITS = { stretch: "ms", warmUpMax: "ms", latencyMax: "ms", sizes: "bytes", size: "bytes", rates: "operations/s", reads: "%",
-  outstanding: "in flight", batches: "envelopes" };
+  outstanding: "in flight", batches: "envelopes", warmUp: "ms", killWithin: "ms" };
 
 function showMachine({ machine, diskSyncMicros }) {
   const sync = diskSyncMicros ? `; a sync of 4 KiB takes ${time(diskSyncMicros)}` : "";

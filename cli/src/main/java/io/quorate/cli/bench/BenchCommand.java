@@ -37,6 +37,7 @@ import picocli.CommandLine.Spec;
             "  quorate bench transport",
             "  quorate bench failover",
             "  quorate bench counter",
+            "  quorate bench switch",
             "  quorate bench snapshot"
         },
         subcommands = {
@@ -44,6 +45,7 @@ import picocli.CommandLine.Spec;
             BenchTransportCommand.class,
             BenchFailoverCommand.class,
             BenchCounterCommand.class,
+            BenchSwitchCommand.class,
             BenchSnapshotCommand.class
         })
 public final class BenchCommand implements Callable<Integer> {

@@ -28,7 +28,8 @@ import picocli.CommandLine.Spec;
 final class BenchRun {
 
     /** The kinds of results that a page can show. */
-    private static final List<String> WITH_PAGE = List.of("engines", "failover", "transport");
+    private static final List<String> WITH_PAGE =
+            List.of("engines", "failover", "switch", "transport");
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec bench = CommandSpec.create();

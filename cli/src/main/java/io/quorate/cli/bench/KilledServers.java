@@ -1,6 +1,7 @@
 package io.quorate.cli.bench;
 
 import io.quorate.api.Providers;
+import io.quorate.bench.engine.OptionRules;
 import io.quorate.bench.failover.Combination;
 import io.quorate.cli.failover.ServerProcesses;
 import io.quorate.kv.KvStoreProvider;
@@ -47,6 +48,7 @@ final class KilledServers {
                             + NODES_MAX);
         }
         KvStoreProvider.all().named(store.name());
+        OptionRules.checkFolder("--dir", directory);
     }
 
     /**

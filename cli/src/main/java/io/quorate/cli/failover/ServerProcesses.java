@@ -22,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -32,7 +33,7 @@ import java.util.function.LongConsumer;
 /** Key-value servers in separate processes of this machine; each number is a key. */
 public final class ServerProcesses implements ServerCluster {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final Duration PATIENCE_WITH_ONE = Duration.ofSeconds(10);
     private static final ReadMode LOCAL = new ReadMode.Stale(Duration.ofDays(1));
     private static final int PAGE = 1_000;
@@ -100,8 +101,19 @@ public final class ServerProcesses implements ServerCluster {
 
     @Override
     public void start(NodeId node) throws IOException {
-        Path said = directory.resolve("node-" + node + ".log");
-        running.put(node, ServerProcess.start(node, config, said));
+        running.put(node, ServerProcess.start(node, config, output(node)));
+    }
+
+    /** Lets the nodes that start from now on take operators' calls from this machine. */
+    void openAdministration() throws IOException {
+        String table = "[server]\n";
+        Files.writeString(
+                config, Files.readString(config).replace(table, table + "admin = \"local\"\n"));
+    }
+
+    /** The file with the output of all processes of a node. */
+    Path output(NodeId node) {
+        return directory.resolve("node-" + node + ".log");
     }
 
     @Override
@@ -114,19 +126,25 @@ public final class ServerProcesses implements ServerCluster {
 
     @Override
     public Optional<ServerStatus> status(NodeId node) {
+        return reply(node)
+                .map(
+                        status ->
+                                new ServerStatus(
+                                        status.getLeading(),
+                                        status.getEpoch(),
+                                        status.getDecided(),
+                                        status.getApplied()));
+    }
+
+    /** All that a node says about itself, on the terms of {@link #status}. */
+    Optional<StatusReply> reply(NodeId node) {
         ServerProcess process = running.get(node);
         if (process == null) {
             return Optional.empty();
         }
         process.check();
         try {
-            StatusReply status = client(node).status(false).join();
-            return Optional.of(
-                    new ServerStatus(
-                            status.getLeading(),
-                            status.getEpoch(),
-                            status.getDecided(),
-                            status.getApplied()));
+            return Optional.of(client(node).status(false).join());
         } catch (CompletionException e) {
             return Optional.empty();
         }
@@ -183,7 +201,7 @@ public final class ServerProcesses implements ServerCluster {
                 .handle((version, failure) -> outcome(failure));
     }
 
-    private static WriteOutcome outcome(Throwable failure) {
+    static WriteOutcome outcome(Throwable failure) {
         if (failure == null) {
             return WriteOutcome.ACKNOWLEDGED;
         }
@@ -200,7 +218,7 @@ public final class ServerProcesses implements ServerCluster {
         return Bytes.wrap(ByteBuffer.allocate(Long.BYTES).putLong(number).array());
     }
 
-    private static Bytes value(long number) {
+    static Bytes value(long number) {
         return Bytes.wrap(ByteBuffer.allocate(VALUE_BYTES).putLong(number).array());
     }
 
@@ -225,7 +243,8 @@ public final class ServerProcesses implements ServerCluster {
                             "node " + node + " holds another value of write " + found);
                 }
                 number.accept(found);
-                from = key(found + 1);
+                // The very next key: several may begin with the same number.
+                from = Bytes.wrap(Arrays.copyOf(entry.key().toByteArray(), entry.key().size() + 1));
             }
             more = page.hasMore();
         }

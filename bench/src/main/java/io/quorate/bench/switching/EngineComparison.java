@@ -1,0 +1,63 @@
+package io.quorate.bench.switching;
+
+import io.quorate.bench.stats.Median;
+import io.quorate.bench.stats.Ratio;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.ToDoubleFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A figure of the same cluster under each of two engines.
+ *
+ * <p>A cluster drifts: its code gets compiled, its store grows. So a stretch is compared with the
+ * geometric mean of the one before and the one after it, which cancels a steady drift. No stretch
+ * is used twice, since the interval needs independent quotients.
+ *
+ * @param figure what is compared, with its unit
+ * @param first its median under the first engine
+ * @param second its median under the second engine
+ * @param ratio of the second engine to the first; null if there was one change only
+ */
+public record EngineComparison(String figure, double first, double second, @Nullable Ratio ratio) {
+
+    /** How often the intervals hold the true ratio. */
+    public static final double CONFIDENCE = 0.99;
+
+    /**
+     * Compares throughput and latency of two or more stretches, in which the engines take turns.
+     */
+    static List<EngineComparison> of(List<StretchSample> stretches) {
+        return List.of(
+                of("writes/s", stretches, StretchSample::rate),
+                of("latency p50, ms", stretches, StretchSample::p50Millis),
+                of("latency p99, ms", stretches, StretchSample::p99Millis));
+    }
+
+    private static EngineComparison of(
+            String name, List<StretchSample> stretches, ToDoubleFunction<StretchSample> figure) {
+        double[] values = stretches.stream().mapToDouble(figure).toArray();
+        return new EngineComparison(name, median(values, 0), median(values, 1), ratio(values));
+    }
+
+    private static double median(double[] values, int engine) {
+        List<Double> own = new ArrayList<>();
+        for (int i = engine; i < values.length; i += 2) {
+            own.add(values[i]);
+        }
+        return Median.of(own);
+    }
+
+    private static @Nullable Ratio ratio(double[] values) {
+        int triples = values.length / 3;
+        double[] first = new double[triples];
+        double[] second = new double[triples];
+        for (int i = 0; i < triples; i++) {
+            double outer = Math.sqrt(values[3 * i] * values[3 * i + 2]);
+            double inner = values[3 * i + 1];
+            first[i] = i % 2 == 0 ? outer : inner;
+            second[i] = i % 2 == 0 ? inner : outer;
+        }
+        return triples == 0 ? null : Ratio.of(second, first, CONFIDENCE);
+    }
+}
