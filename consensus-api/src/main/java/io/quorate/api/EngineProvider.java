@@ -48,6 +48,15 @@ public interface EngineProvider extends Provider {
     }
 
     /**
+     * The keys of the settings that must be the same on all nodes. When a running group changes to
+     * this engine, it fixes their values until its next change. A setting {@code quorum} among them
+     * has the notation of {@link QuorumRule}; without it a majority is assumed.
+     */
+    default Set<String> groupSettings() {
+        return Set.of();
+    }
+
+    /**
      * Describes a record that its engines wrote.
      *
      * @throws IllegalArgumentException if they wrote no such record

@@ -112,6 +112,11 @@ public final class PaxosEngineProvider implements EngineProvider {
     }
 
     @Override
+    public Set<String> groupSettings() {
+        return Set.of(PaxosSettings.QUORUM);
+    }
+
+    @Override
     public RecordSummary describe(Bytes record) {
         return RecordText.of(record);
     }

@@ -57,7 +57,7 @@ record PlantedMistake(String name, String file, String right, String wrong) {
                     .was("if (snapshots.current().isEmpty()) {")
                     .is("if (generation.start() > 0) {"),
             in("Exchange", "a node with another engine never learns of it")
-                    .was("others.forEach(node -> send(node, new Control.Where()));")
+                    .was("others.forEach(node -> send(node, where));")
                     .is(""),
         };
     }

@@ -171,7 +171,8 @@ final class ClusterSwitchEngineCommand implements Callable<Integer> {
                                 : "nothing to do: the engine is ")
                         + after.name()
                         + ", generation "
-                        + after.generation());
+                        + after.generation()
+                        + (changed ? "" : "; --set changes its settings"));
         pending.forEach(
                 node ->
                         out.println(

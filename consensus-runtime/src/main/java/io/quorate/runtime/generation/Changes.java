@@ -3,17 +3,20 @@ package io.quorate.runtime.generation;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
+import io.quorate.api.EngineProvider;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
 import io.quorate.api.ProposalResult;
+import io.quorate.api.QuorumRule;
 import io.quorate.runtime.generation.GenerationMachine.Closing;
 import io.quorate.runtime.host.Lanes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -70,27 +73,51 @@ final class Changes {
         }
         NodeId self = site.context().self();
         check(change, status.membership());
-        int version =
-                site.engines()
-                        .find(change.engine())
-                        .map(engine -> engine.protocolVersion())
-                        .orElse(0);
-        lastId = Math.max(lastId + 1, lanes.nanoTime());
-        Control.Question question =
-                new Control.Question(
-                        lastId,
-                        stage.generation().number(),
-                        change.engine(),
-                        version,
-                        change.settings(),
-                        status.membership(),
-                        Bytes.EMPTY);
+        Control.Question question = question(change, stage.generation(), status.membership());
         Optional<String> problem = new Preconditions(site, succession).lastingProblem(question);
         if (problem.isPresent()) {
             throw Inquiry.refusal(change.engine(), "node " + self + " " + problem.get());
         }
+        requireQuorum(change, question);
         Control.Question forOthers = question.with(site.beginning(question));
         exchange.ask(new Inquiry(forOthers, change.without(), lanes.nanoTime(), outcome));
+    }
+
+    private Control.Question question(EngineChange change, Generation present, Membership members) {
+        int version =
+                site.engines().find(change.engine()).map(EngineProvider::protocolVersion).orElse(0);
+        lastId = Math.max(lastId + 1, lanes.nanoTime());
+        return new Control.Question(
+                lastId,
+                present.number(),
+                change.engine(),
+                version,
+                change.settings(),
+                members,
+                Bytes.EMPTY);
+    }
+
+    /**
+     * Without a quorum the next engine could not even change back. Introductions need a majority.
+     */
+    private void requireQuorum(EngineChange change, Control.Question question) {
+        List<NodeId> voters = question.members().voters();
+        Set<NodeId> up = new TreeSet<>(voters);
+        up.removeAll(change.without());
+        String quorum = site.sharedSettings(question).getOrDefault("quorum", QuorumRule.MAJORITY);
+        for (String needed : List.of(quorum, QuorumRule.MAJORITY)) {
+            if (QuorumRule.find(needed, voters)
+                    .filter(rule -> !rule.canElect(up) || !rule.canDecide(up))
+                    .isPresent()) {
+                throw Inquiry.refusal(
+                        change.engine(),
+                        "the remaining voters "
+                                + up
+                                + " are too few for quorum '"
+                                + needed
+                                + "'; start the others first");
+            }
+        }
     }
 
     private void check(EngineChange change, Membership members) {
@@ -142,7 +169,8 @@ final class Changes {
     private void close(Inquiry inquiry) {
         Control.Question question = inquiry.question;
 
-        Seal.Close order = new Seal.Close(question.engine(), question.settings(), inquiry.asked);
+        Seal.Close order =
+                new Seal.Close(question.engine(), site.sharedSettings(question), inquiry.asked);
         CompletableFuture<Generation> outcome = inquiry.outcome;
         proposed = outcome;
         succession

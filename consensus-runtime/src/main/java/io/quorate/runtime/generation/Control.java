@@ -45,8 +45,8 @@ sealed interface Control {
      */
     record Answer(long id, String problem, boolean temporary) implements Control {}
 
-    /** "Where are you?" */
-    record Where() implements Control {}
+    /** "I am in this generation; where are you?" */
+    record Where(int generation) implements Control {}
 
     /**
      * "I take part in this generation."
@@ -90,6 +90,8 @@ sealed interface Control {
                         out.writeLong(answer.id);
                         out.writeUTF(answer.problem);
                         out.writeBoolean(answer.temporary);
+                    } else if (this instanceof Where where) {
+                        out.writeInt(where.generation);
                     } else if (this instanceof Here here) {
                         Fields.generation(out, here.generation);
                         SnapshotInfo snapshot = here.snapshot;
@@ -132,7 +134,7 @@ sealed interface Control {
                             new Membership(in.readLong(), Fields.members(in)),
                             Fields.bytes(in));
             case 1 -> new Answer(in.readLong(), in.readUTF(), in.readBoolean());
-            case 2 -> new Where();
+            case 2 -> new Where(in.readInt());
             case 3 -> new Here(Fields.generation(in), in.readBoolean() ? snapshot(in) : null);
             case 4 -> new Fetch(in.readLong(), in.readLong());
             case 5 -> new Piece(in.readLong(), in.readLong(), Fields.bytes(in));

@@ -9,12 +9,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** The engines that a node has, and its own settings for each. */
 public final class Engines {
 
     private final Map<String, EngineProvider> providers = new TreeMap<>();
     private final Function<String, Map<String, String>> settings;
+    private final Supplier<Optional<String>> objection;
 
     /**
      * @param settings the node's own settings for the engine of a name, without defaults
@@ -22,6 +24,14 @@ public final class Engines {
     public Engines(
             Collection<? extends EngineProvider> providers,
             Function<String, Map<String, String>> settings) {
+        this(providers, settings, Optional::empty);
+    }
+
+    private Engines(
+            Collection<? extends EngineProvider> providers,
+            Function<String, Map<String, String>> settings,
+            Supplier<Optional<String>> objection) {
+        this.objection = objection;
         providers.forEach(provider -> this.providers.put(provider.name(), provider));
         this.settings = settings;
     }
@@ -29,6 +39,19 @@ public final class Engines {
     /** The engines on the class path. */
     public static Engines onClassPath(Function<String, Map<String, String>> settings) {
         return new Engines(Providers.engines().all(), settings);
+    }
+
+    /**
+     * The same engines on a node that may refuse a change.
+     *
+     * @param reason why it refuses at present, such as "has a full disk"; must not block
+     */
+    public Engines withObjection(Supplier<Optional<String>> reason) {
+        return new Engines(providers.values(), settings, reason);
+    }
+
+    Optional<String> objection() {
+        return objection.get();
     }
 
     Set<String> names() {

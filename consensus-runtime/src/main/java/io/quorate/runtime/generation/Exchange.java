@@ -34,6 +34,10 @@ final class Exchange {
     private @Nullable Inquiry inquiry;
     private @Nullable StateFetch fetch;
     private volatile String complaint = "";
+
+    /** The version of the membership for which a snapshot was requested last. */
+    private volatile long snapshotMembers;
+
     private long leaderNanos;
     private long askedNanos;
 
@@ -89,8 +93,8 @@ final class Exchange {
             send(from, preconditions.answer(question));
         } else if (message instanceof Control.Answer answer) {
             answered(from, answer);
-        } else if (message instanceof Control.Where) {
-            tellWhere(from);
+        } else if (message instanceof Control.Where where) {
+            tellWhere(from, where);
         } else if (message instanceof Control.Here here) {
             found(from, here, nowNanos);
         } else if (message instanceof Control.Fetch asked) {
@@ -171,7 +175,8 @@ final class Exchange {
             others.add(member.id());
         }
         others.remove(site.context().self());
-        others.forEach(node -> send(node, new Control.Where()));
+        Control where = new Control.Where(succession.active().generation().number());
+        others.forEach(node -> send(node, where));
     }
 
     /** Tells the members that this node no longer needs their old engines. */
@@ -182,14 +187,26 @@ final class Exchange {
                 .forEach(node -> send(node, new Control.Here(begun, null)));
     }
 
-    private void tellWhere(NodeId to) {
+    private void tellWhere(NodeId to, Control.Where asked) {
         Generation present = succession.chain().present();
-        if (present.number() > 0) {
+        if (present.number() > asked.generation()) {
             // The old engine's log, while it is there, is the cheaper way to catch up.
-            boolean lends = succession.chain().formers().isEmpty();
+            boolean lends = succession.chain().formers().isEmpty() && namesPresentMembers();
             SnapshotInfo snapshot = lends ? site.places().snapshotOf(present).orElse(null) : null;
             send(to, new Control.Here(present, snapshot));
         }
+    }
+
+    /** A node that joins finds its peers in the snapshot, so other members need a new one. */
+    private boolean namesPresentMembers() {
+        Stage stage = succession.active();
+        long version = stage.status().membership().version();
+        if (version == stage.generation().versions() + stage.generation().members().version()
+                || version == snapshotMembers) {
+            return true;
+        }
+        stage.engine().snapshot().whenComplete((position, failure) -> snapshotMembers = version);
+        return false;
     }
 
     private void found(NodeId from, Control.Here here, long nowNanos) {
@@ -208,6 +225,14 @@ final class Exchange {
             return;
         }
         complaint = "";
+        if (site.places()
+                .snapshotOf(later)
+                .filter(own -> own.position() >= snapshot.position())
+                .isPresent()) {
+            // It was received before a crash.
+            succession.join(later);
+            return;
+        }
         try {
             fetch = new StateFetch(from, later, snapshot, site.places().snapshots(later), nowNanos);
             completeOrAsk(fetch, nowNanos);

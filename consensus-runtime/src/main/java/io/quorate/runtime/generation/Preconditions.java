@@ -1,6 +1,7 @@
 package io.quorate.runtime.generation;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Capability;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineProvider;
@@ -64,8 +65,11 @@ final class Preconditions {
                             + " of that engine's protocol, not "
                             + question.protocolVersion());
         }
+        if (!provider.capabilities().contains(Capability.SNAPSHOT)) {
+            return Optional.of("cannot use it: an engine without snapshots cannot take over");
+        }
         try {
-            return settingsProblem(provider, question);
+            return settingsProblem(provider, question).or(site.engines()::objection);
         } catch (ConsensusException e) {
             return Optional.of(
                     e.error() instanceof ConsensusError.Unsupported

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * What the engines of all generations on this node share, and how one is made.
@@ -61,6 +62,16 @@ record Site(EngineContext context, String first, Engines engines, Places places,
     Settings settings(String engine, Map<String, String> shared) {
         return EngineSettings.of(
                 provider(engine), shared, engines, provider(first), context.settings());
+    }
+
+    /**
+     * The settings for all nodes: those of the change, and those on which the members must agree.
+     */
+    Map<String, String> sharedSettings(Control.Question question) {
+        Settings own = settings(question.engine(), question.settings());
+        Map<String, String> shared = new TreeMap<>(question.settings());
+        provider(question.engine()).groupSettings().forEach(key -> shared.put(key, own.text(key)));
+        return shared;
     }
 
     /** A node that was added later is not among the members that a generation began with. */

@@ -85,6 +85,7 @@ final class Succession implements GenerationMachine.Listener {
     private boolean isSnapshotting;
     private long servedNanos;
     private long closedNanos;
+    private long retryNanos;
     private long snapshotNanos;
 
     Succession(Site site, Lanes lanes, Host host) {
@@ -92,6 +93,7 @@ final class Succession implements GenerationMachine.Listener {
         this.state = site.context().stateMachine();
         this.lanes = lanes;
         this.host = host;
+        this.retryNanos = lanes.nanoTime();
         this.chain = Chain.from(Generation.first(site.first(), site.context().initialMembers()));
     }
 
@@ -133,8 +135,7 @@ final class Succession implements GenerationMachine.Listener {
 
     private void helpOthers(Generation before, Generation present) {
         Stage helping = site.stage(before, GenerationMachine.ended(state, before, present, this));
-        running.add(helping);
-        helping.engine().start();
+        run(helping);
         former = helping;
     }
 
@@ -143,8 +144,7 @@ final class Succession implements GenerationMachine.Listener {
                 new GenerationMachine(state, generation, this, state.lastApplied());
         Stage stage = site.stage(generation, machine);
         host.starts(stage);
-        running.add(stage);
-        stage.engine().start();
+        run(stage);
         former = active;
         active = stage;
         isProposing = false;
@@ -152,6 +152,17 @@ final class Succession implements GenerationMachine.Listener {
         servedNanos = lanes.nanoTime();
         snapshotNanos = servedNanos - SNAPSHOT_NANOS;
         host.serves(stage);
+    }
+
+    private void run(Stage stage) {
+        running.add(stage);
+        try {
+            stage.engine().start();
+        } catch (RuntimeException e) {
+            running.remove(stage);
+            stage.engine().close();
+            throw e;
+        }
     }
 
     Stage active() {
@@ -220,6 +231,9 @@ final class Succession implements GenerationMachine.Listener {
 
     /** Does what is due. */
     void act() {
+        if (lanes.nanoTime() - retryNanos < 0) {
+            return;
+        }
         if (awaited != null) {
             begin(awaited);
         } else {
@@ -407,16 +421,21 @@ final class Succession implements GenerationMachine.Listener {
         try {
             step.run();
         } catch (IOException e) {
-            LOG.warn("node {} cannot {} yet: {}", site.context().self(), what, e.getMessage());
+            retryLater(what, e);
         } catch (ConsensusException e) {
             if (e.error() instanceof ConsensusError.DiskFull) {
-                LOG.warn("node {} cannot {} yet: {}", site.context().self(), what, e.getMessage());
+                retryLater(what, e);
             } else {
                 host.failed(e.error());
             }
         } catch (RuntimeException | LinkageError e) {
             host.failed(new ConsensusError.InvariantBroken("cannot " + what + ": " + e));
         }
+    }
+
+    private void retryLater(String what, Exception why) {
+        LOG.warn("node {} cannot {} yet: {}", site.context().self(), what, why.getMessage());
+        retryNanos = lanes.nanoTime() + PATIENCE_NANOS;
     }
 
     // ---- the end of engines ----

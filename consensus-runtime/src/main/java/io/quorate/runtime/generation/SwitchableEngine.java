@@ -28,7 +28,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
@@ -56,7 +55,7 @@ public final class SwitchableEngine implements ConsensusEngine {
     private final Succession succession;
     private final Exchange exchange;
     private final Changes changes;
-    private final List<EngineListener> listeners = new CopyOnWriteArrayList<>();
+    private final EventRelay events = new EventRelay();
 
     /** What engines that were closed have counted. Guarded by itself. */
     private final TreeMap<String, Long> counted = new TreeMap<>();
@@ -70,7 +69,7 @@ public final class SwitchableEngine implements ConsensusEngine {
     private volatile ChangeStep step = ChangeStep.NONE;
     private volatile @Nullable ConsensusError failure;
     private boolean started;
-    private boolean closed;
+    private volatile boolean closed;
 
     /** Tells the newest plan for the next look from older ones. The lane's. */
     private long plans;
@@ -129,7 +128,7 @@ public final class SwitchableEngine implements ConsensusEngine {
      */
     public CompletionStage<Generation> changeEngine(EngineChange change) {
         CompletableFuture<Generation> outcome = new CompletableFuture<>();
-        if (serving == null || failure != null) {
+        if (serving == null || failure != null || closed) {
             outcome.completeExceptionally(whyIdle().asException());
         } else {
             lanes.loop(
@@ -331,7 +330,7 @@ public final class SwitchableEngine implements ConsensusEngine {
 
     @Override
     public void addListener(EngineListener listener) {
-        listeners.add(listener);
+        events.add(listener);
     }
 
     @Override
@@ -406,19 +405,9 @@ public final class SwitchableEngine implements ConsensusEngine {
         return exchange.inquiry() == null ? ChangeStep.NONE : ChangeStep.ASKING;
     }
 
-    private void pass(EngineEvent event) {
-        for (EngineListener listener : listeners) {
-            try {
-                listener.onEvent(event);
-            } catch (RuntimeException e) {
-                LOG.error("a listener failed at {}", event, e);
-            }
-        }
-    }
-
     private void say(EngineEvent.Kind kind, String detail) {
         EngineStatus status = status();
-        pass(
+        events.pass(
                 new EngineEvent(
                         kind,
                         status.node(),
@@ -433,20 +422,7 @@ public final class SwitchableEngine implements ConsensusEngine {
 
         @Override
         public void starts(Stage stage) {
-            stage.engine()
-                    .addListener(
-                            event -> {
-                                Stage now = serving;
-                                if (now == null || isNews(event, stage, now)) {
-                                    pass(stage.counted(event));
-                                }
-                            });
-        }
-
-        /** The replica has started once, and an engine that only helps others is not heard. */
-        private boolean isNews(EngineEvent event, Stage from, Stage now) {
-            int ahead = from.generation().number() - now.generation().number();
-            return ahead == 0 || (ahead > 0 && event.kind() != EngineEvent.Kind.STARTED);
+            stage.engine().addListener(event -> events.pass(event, stage, serving));
         }
 
         @Override

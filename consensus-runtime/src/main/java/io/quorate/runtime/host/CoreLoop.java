@@ -356,8 +356,7 @@ final class CoreLoop<M> implements Loop<M> {
      * heard of any: later, others may rely on how long it keeps a promise.
      */
     private void missLeader() {
-        int members = board.core().membership().members().size();
-        boolean isKnown = introductions.isKnownToMost(members);
+        boolean isKnown = introductions.isKnownToMost(board.core().membership().voters().size());
         campaigns = !hasHeard && !isKnown;
         if (hasHeard || !isKnown) {
             return;

@@ -7,6 +7,7 @@ import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineContext;
 import io.quorate.api.Envelope;
 import io.quorate.api.Member;
+import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.Storage;
 import io.quorate.runtime.host.Acquaintances.Life;
@@ -84,6 +85,10 @@ final class Introductions {
     private long told;
     private long toldNanos;
     private long ticks;
+
+    /** Half of this many nodes must know a new incarnation. */
+    private int witnesses;
+
     private volatile @Nullable String complaint;
 
     /**
@@ -100,6 +105,10 @@ final class Introductions {
         this.counters = counters;
         this.loop = loop;
         this.operator = operator;
+        Membership initial = context.initialMembers();
+        // A change of engines must not need more nodes than the decision to change did.
+        this.witnesses =
+                context.generation() == 0 ? initial.members().size() : initial.voters().size();
     }
 
     /**
@@ -175,6 +184,11 @@ final class Introductions {
 
     void onTick(List<Member> members, long durableLsn) {
         ticks++;
+        if (context.generation() > 0 && !acquaintances.isEstablished()) {
+            // The group may have shrunk since the generation began.
+            witnesses = Math.min(witnesses, members.size());
+            checkEstablished();
+        }
         if (ticks <= EAGER_TICKS || ticks % TICKS == 0) {
             for (Member member : members) {
                 if (!member.id().equals(context.self()) && !knownTo.contains(member.id())) {
@@ -255,8 +269,7 @@ final class Introductions {
      * incarnation, one of these members remembers it, even if others have never met the node.
      */
     private void checkEstablished() {
-        int members = context.initialMembers().members().size();
-        if (!acquaintances.isEstablished() && knownTo.size() >= members / 2) {
+        if (!acquaintances.isEstablished() && knownTo.size() >= witnesses / 2) {
             acquaintances.establish();
             isDirty = true;
         }

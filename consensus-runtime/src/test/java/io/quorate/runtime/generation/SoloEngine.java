@@ -49,7 +49,7 @@ final class SoloEngine implements ConsensusEngine {
 
         @Override
         public Set<Capability> capabilities() {
-            return Set.of();
+            return Set.of(Capability.SNAPSHOT);
         }
 
         @Override

@@ -60,6 +60,7 @@ class SwitchableEngineTest {
     private SoloEngine.Start start = first::complete;
     private SoloEngine.Start startNext = next::complete;
     private Membership members = MEMBERS;
+    private Optional<String> objection = Optional.empty();
     private Storage storage;
     private SwitchableEngine engine;
 
@@ -85,7 +86,8 @@ class SwitchableEngineTest {
                 Map.of(
                         "first", new SoloEngine.Provider("first", started -> start.of(started)),
                         "next", new SoloEngine.Provider("next", started -> startNext.of(started)));
-        Engines engines = new Engines(providers.values(), name -> Map.of());
+        Engines engines =
+                new Engines(providers.values(), name -> Map.of()).withObjection(() -> objection);
         EngineContext context =
                 new EngineContext(
                         CLUSTER,
@@ -233,6 +235,19 @@ class SwitchableEngineTest {
                         new SnapshotInfo(10, Bytes.EMPTY, 0, 0)));
 
         assertThat(in(wasClosed)).isTrue();
+    }
+
+    @Test
+    void refusesForTheReasonOfItsOwner() {
+        objection = Optional.of("has a full disk");
+        begin();
+
+        assertThatThrownBy(
+                        () ->
+                                in(
+                                        engine.changeEngine(EngineChange.to("next"))
+                                                .toCompletableFuture()))
+                .hasMessageContaining("node 1 has a full disk");
     }
 
     @Test

@@ -7,7 +7,7 @@ import java.util.Map;
  * The engine that serves a cluster.
  *
  * @param generation the number of changes of engine so far
- * @param settings the settings that were given with the change, for all nodes
+ * @param settings the settings that the change fixed for all nodes
  * @param start its first decision comes after this position
  */
 public record ClusterEngine(String name, int generation, Map<String, String> settings, long start) {

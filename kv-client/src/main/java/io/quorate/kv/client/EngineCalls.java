@@ -90,7 +90,7 @@ final class EngineCalls {
 
     private static boolean fulfils(ClusterEngine engine, ChangeEngineRequest request) {
         return engine.name().equals(request.getEngine())
-                && engine.settings().equals(request.getSettingsMap());
+                && engine.settings().entrySet().containsAll(request.getSettingsMap().entrySet());
     }
 
     private static boolean isOver(long deadline) {

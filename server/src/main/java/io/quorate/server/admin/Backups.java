@@ -39,6 +39,7 @@ public final class Backups implements AutoCloseable {
     private static final long LEADER_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private static final long PAUSE_MILLIS = 20;
+    private static final int TRIES_MAX = 5;
 
     private final NodeConfig config;
     private final String version;
@@ -116,9 +117,12 @@ public final class Backups implements AutoCloseable {
     }
 
     private BackupSource open(long atLeast) throws IOException {
-        Optional<BackupSource> snapshot = BackupSource.snapshot(engine, atLeast);
-        if (snapshot.isPresent()) {
-            return snapshot.get();
+        // A snapshot that was being taken already may be older than this backup has to be.
+        for (int tries = 0; tries < TRIES_MAX; tries++) {
+            Optional<BackupSource> snapshot = BackupSource.snapshot(engine, atLeast);
+            if (snapshot.isPresent()) {
+                return snapshot.get();
+            }
         }
         try (StateSnapshot view = state.get()) {
             if (view.position() == 0) {

@@ -2,11 +2,8 @@ package io.quorate.server.config;
 
 import io.quorate.api.ClusterId;
 import io.quorate.api.EngineLimits;
-import io.quorate.api.EngineProvider;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
-import io.quorate.api.Providers;
-import io.quorate.api.Setting;
 import io.quorate.kv.KvLimits;
 import io.quorate.server.access.AdminAccess;
 import java.nio.file.Path;
@@ -29,6 +26,7 @@ import java.util.TreeMap;
  * @param store the store's name
  * @param settings the settings given to these parts, by {@code engine}, {@code transport}, {@code
  *     storage} and {@code store}
+ * @param engines the settings given to each engine, by its name: the cluster may change to any
  * @param dataDirectory the folder of its files
  * @param clientAddress its address for clients, {@code host:port}
  * @param frontEnds the further protocols over which it serves clients, by their names
@@ -53,6 +51,7 @@ public record NodeConfig(
         String storage,
         String store,
         Map<Part, Map<String, String>> settings,
+        Map<String, Map<String, String>> engines,
         Path dataDirectory,
         String clientAddress,
         Map<String, FrontEndAddresses> frontEnds,
@@ -79,6 +78,7 @@ public record NodeConfig(
     public NodeConfig {
         members = List.copyOf(members);
         settings = Map.copyOf(settings);
+        engines = Map.copyOf(engines);
         frontEnds = Map.copyOf(frontEnds);
         values = Collections.unmodifiableMap(new TreeMap<>(values));
     }
@@ -92,20 +92,9 @@ public record NodeConfig(
                 : Optional.ofNullable(frontEnds.get(protocol)).map(FrontEndAddresses::listen);
     }
 
-    /** The settings of any engine on the class path that differ from its defaults. */
+    /** The settings given to an engine, without its defaults. */
     public Map<String, String> engineSettings(String name) {
-        Map<String, String> given = new TreeMap<>();
-        EngineProvider provider = Providers.engines().named(name);
-        for (Setting setting : provider.settings()) {
-            String value =
-                    name.equals(engine)
-                            ? settingsOf(Part.ENGINE).get(setting.key())
-                            : values.get(Part.ENGINE.key(provider, setting.key()));
-            if (value != null && !value.equals(setting.defaultValue())) {
-                given.put(setting.key(), value);
-            }
-        }
-        return given;
+        return engines.getOrDefault(name, Map.of());
     }
 
     /** The settings given to a part. */

@@ -6,6 +6,7 @@ import io.quorate.api.HostPort;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Provider;
+import io.quorate.api.Setting;
 import io.quorate.api.Settings;
 import io.quorate.kv.KvLimits;
 import io.quorate.kv.protocol.FrontEndContext.ClientCertificates;
@@ -66,6 +67,7 @@ public final class NodeConfigs {
                 config.text(ConfigSchema.STORAGE),
                 config.text(ConfigSchema.STORE),
                 settings,
+                engineSettings(config),
                 dataDirectory(config, self),
                 clientAddress(config, members, self),
                 frontEnds(config, self),
@@ -79,6 +81,20 @@ public final class NodeConfigs {
                 kvLimits(config, typed, mode),
                 typed.bool(ConfigSchema.FAULT_INJECTION),
                 typed.number(ConfigSchema.DIGEST_INTERVAL));
+    }
+
+    private static Map<String, Map<String, String>> engineSettings(Config config) {
+        Map<String, Map<String, String>> engines = new LinkedHashMap<>();
+        for (Provider engine : Part.ENGINE.providers().all()) {
+            Map<String, String> given = Part.ENGINE.given(engine, config.values());
+            for (Setting setting : engine.settings()) {
+                if (!config.origins().containsKey(Part.ENGINE.key(engine, setting.key()))) {
+                    given.remove(setting.key(), setting.defaultValue());
+                }
+            }
+            engines.put(engine.name(), Map.copyOf(given));
+        }
+        return engines;
     }
 
     /**

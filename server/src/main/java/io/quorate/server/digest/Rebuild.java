@@ -2,6 +2,7 @@ package io.quorate.server.digest;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusEngine;
+import io.quorate.api.EngineEvent;
 import io.quorate.api.Member;
 import io.quorate.api.Providers;
 import io.quorate.api.Settings;
@@ -44,6 +45,7 @@ public final class Rebuild {
     private static final String PART = "rebuild.part";
 
     private final Path directory;
+    private boolean finished;
 
     public Rebuild(Path dataDirectory) {
         this.directory = dataDirectory;
@@ -209,7 +211,22 @@ public final class Rebuild {
     public void finishWith(StateMachine machine, ConsensusEngine engine) {
         if (machine instanceof RebuiltStateMachine rebuilt) {
             rebuilt.engineStarted();
-            rebuilt.onceMet(() -> engine.snapshot().thenRun(this::done));
+            long received = position().orElse(0L);
+            // During a change of engines this request takes no snapshot; the next engine takes one.
+            engine.addListener(
+                    event -> {
+                        if (event.kind() == EngineEvent.Kind.SNAPSHOT_TAKEN) {
+                            doneIf(event.position() >= received);
+                        }
+                    });
+            rebuilt.onceMet(() -> engine.snapshot().thenAccept(taken -> doneIf(taken >= received)));
+        }
+    }
+
+    private synchronized void doneIf(boolean hasOwnSnapshot) {
+        if (hasOwnSnapshot && !finished) {
+            finished = true;
+            done();
         }
     }
 

@@ -82,6 +82,12 @@ public final class DiskWatch implements AutoCloseable {
         return settings.keys().contains(SEGMENT_BYTES) ? settings.size(SEGMENT_BYTES) : 0;
     }
 
+    /** Why this node should not take on work that needs room; empty if it has room. */
+    public Optional<String> lackOfRoom() {
+        Room now = room;
+        return now.full() ? Optional.of("has a full disk: " + now.figures()) : Optional.empty();
+    }
+
     /** Adds the state of the disk to a status. */
     public StatusReply.Builder addTo(StatusReply.Builder status) {
         Room now = room;

@@ -36,7 +36,15 @@ final class FirstEngine {
                 .filter(member -> member.isVoter() && !member.clientAddress().isEmpty())
                 .flatMap(member -> ask(config, member).stream())
                 .findFirst()
-                .orElse(config.engine());
+                .orElseGet(() -> configured(config));
+    }
+
+    private static String configured(NodeConfig config) {
+        LOG.warn(
+                "no member has told node {} the cluster's first engine, so it takes {}; if the others refuse it for its engine, empty its folder and start it again while they are up",
+                config.self(),
+                config.engine());
+        return config.engine();
     }
 
     private static boolean hasLog(NodeConfig config) {
@@ -56,7 +64,10 @@ final class FirstEngine {
                     connection
                             .call(KvMethod.STATUS, StatusRequest.getDefaultInstance(), ANSWER_NANOS)
                             .join();
-            return Optional.of(status.getFirstEngine())
+            return Optional.of(
+                            status.getGeneration() == 0
+                                    ? status.getEngine()
+                                    : status.getFirstEngine())
                     .filter(
                             name ->
                                     !name.isEmpty()

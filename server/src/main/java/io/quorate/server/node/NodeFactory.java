@@ -104,8 +104,8 @@ final class NodeFactory {
     }
 
     @Singleton
-    Engines engines(NodeConfig config) {
-        return Engines.onClassPath(config::engineSettings);
+    Engines engines(NodeConfig config, DiskWatch disk) {
+        return Engines.onClassPath(config::engineSettings).withObjection(disk::lackOfRoom);
     }
 
     @Singleton

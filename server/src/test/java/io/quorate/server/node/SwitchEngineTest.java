@@ -189,6 +189,47 @@ class SwitchEngineTest {
     }
 
     @Test
+    void changeThatWouldLeaveNoQuorumIsRefused() throws IOException {
+        start(3);
+        int gone = nodes.follower();
+        nodes.stop(gone);
+
+        refused(
+                "paxos",
+                Map.of("quorum", "simple:3,2"),
+                Set.of(NodeId.of(gone)),
+                "too few for quorum 'simple:3,2'");
+    }
+
+    @Test
+    void absentLearnerIsNotNeededAndAnAbsentVoterGetsTheAgreedQuorum() throws IOException {
+        start(3);
+        admin.add(
+                new Member(NodeId.of(4), "nowhere", "", Member.Role.LEARNER), OptionalLong.empty());
+        int late = nodes.follower();
+        nodes.stop(late);
+
+        ClusterEngine paxos =
+                admin.changeEngine("paxos", Map.of(), Set.of(NodeId.of(late), NodeId.of(4)));
+        put("served by two of four");
+        nodes.start(late, "consensus.paxos.quorum=grid:2x2");
+
+        awaitGeneration(1, late);
+        assertThat(paxos.settings()).containsEntry("quorum", "majority");
+        assertThat(status(late).getQuorum()).isEqualTo("majority");
+    }
+
+    @Test
+    void ownSettingWinsOverOneThatWouldCarryOver() throws IOException {
+        start(1, "consensus.raft.lease_reads=true", "consensus.paxos.lease_reads=false");
+
+        switchTo("paxos");
+
+        assertThatThrownBy(() -> client.get(MAIN, KEY, ReadMode.LEASE).join())
+                .hasMessageContaining("paxos");
+    }
+
+    @Test
     void prioritiesAndLeasesCarryOver() throws IOException {
         start(3, "consensus.raft.priority=1", "consensus.raft.lease_reads=true");
         int never = nodes.follower();
