@@ -45,6 +45,8 @@ import picocli.CommandLine.Spec;
 final class DownCommand implements Callable<Integer> {
 
     private static final String LEADER = "leader";
+    private static final Duration ELECTION = Duration.ofSeconds(5);
+    private static final long PAUSE_MILLIS = 100;
 
     @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -155,23 +157,34 @@ final class DownCommand implements Callable<Integer> {
         }
     }
 
-    private List<NodeId> chosen(TreeMap<NodeId, KvClientConfig> endpoints) {
+    private List<NodeId> chosen(TreeMap<NodeId, KvClientConfig> endpoints)
+            throws InterruptedException {
         if (only.isEmpty()) {
             return List.copyOf(endpoints.keySet());
         }
         if (only.equals(LEADER)) {
-            return endpoints.entrySet().stream()
-                    .filter(entry -> leads(entry.getValue()))
-                    .map(Map.Entry::getKey)
-                    .findFirst()
-                    .map(List::of)
-                    .orElseThrow(() -> new IllegalStateException("no node leads now"));
+            return List.of(leader(endpoints));
         }
         NodeId node = OptionValues.node(only);
         if (!endpoints.containsKey(node)) {
             throw new UsageException("node " + node + " is not in the config");
         }
         return List.of(node);
+    }
+
+    /** Waits for the end of an election, and asks again if a node was too slow to answer. */
+    private static NodeId leader(TreeMap<NodeId, KvClientConfig> endpoints)
+            throws InterruptedException {
+        long begun = System.nanoTime();
+        while (System.nanoTime() - begun < ELECTION.toNanos()) {
+            for (Map.Entry<NodeId, KvClientConfig> entry : endpoints.entrySet()) {
+                if (leads(entry.getValue())) {
+                    return entry.getKey();
+                }
+            }
+            Thread.sleep(PAUSE_MILLIS);
+        }
+        throw new IllegalStateException("no node leads now; name the node by its number");
     }
 
     /** The nodes in an order that changes the leader as rarely as possible. */
