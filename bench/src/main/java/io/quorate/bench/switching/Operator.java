@@ -23,12 +23,14 @@ final class Operator {
     private final ClusterWaits waits;
     private final SwitchOptions options;
     private final Random random;
+    private KillWindow window;
 
     Operator(SwitchCluster cluster, ClusterWaits waits, SwitchOptions options) {
         this.cluster = cluster;
         this.waits = waits;
         this.options = options;
         this.random = new Random(options.seed());
+        this.window = new KillWindow(options.killWithin().toNanos());
     }
 
     /**
@@ -93,11 +95,12 @@ final class Operator {
             throws IOException, InterruptedException {
         List<NodeId> nodes = cluster.servers().nodes();
         NodeId victim = nodes.get(random.nextInt(nodes.size()));
-        long moment = askedNanos + random.nextLong(options.killWithin().toNanos());
+        long moment = askedNanos + window.draw(random);
         TimeUnit.NANOSECONDS.sleep(moment - System.nanoTime());
         ChangeSample.Phase phase = phase(generation, request);
         double atMillis = (System.nanoTime() - askedNanos) / 1e6;
         cluster.servers().kill(victim);
+        window = window.after(phase);
         waits.restart(victim);
         return new ChangeSample.Kill(victim.value(), victim.equals(leader), atMillis, phase);
     }

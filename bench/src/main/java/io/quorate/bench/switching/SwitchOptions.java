@@ -15,7 +15,7 @@ import java.util.List;
  * @param stretch how long the engine is measured before and after each change
  * @param warmUp how long each engine serves before it is first measured
  * @param kill whether a node is killed in each change
- * @param killWithin the longest time from the request for a change to the kill
+ * @param killWithin the longest time from the request for the first change to its kill
  * @param seed chooses the nodes to kill and the moments
  */
 public record SwitchOptions(

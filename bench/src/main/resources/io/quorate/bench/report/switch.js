@@ -9,7 +9,7 @@ function showSwitch({ options, runs }) {
   section("At a glance", element("ul", {}, ...runs.map(run => switchOutcome(run, kill))));
   section("Timeline: a dot marks each change", legend(kill ? [...engines, "a node is killed"] : engines),
     ...runs.map(wholeRun));
-  section("Writes around a change: the median of the changes, and all of them", legend(engines.map(name => `to ${name}`)),
+  section("Writes around the pause: the median of the changes, and all of them", legend(engines.map(name => `to ${name}`)),
     element("div", { class: "plots" }, ...runs.map(run => aroundChanges(run, engines))));
   showBeforeAndAfter(runs, options);
   section("Writes", table(["transport", "acknowledged", "lost", "done twice", "done though refused", "unknown", "refused", "digests"],
@@ -53,17 +53,17 @@ function wholeRun({ transport, served, changes }) {
 
 function aroundChanges({ transport, served, changes }, engines) {
   const margin = 200;
-  const end = Math.max(...changes.map(change => change.pauseFromMillis + change.pauseMillis)) + margin;
+  const end = Math.max(...changes.map(change => change.pauseMillis)) + margin;
   const moments = Array.from({ length: Math.ceil((margin + end) / BUCKET_MILLIS) }, (unused, i) => i * BUCKET_MILLIS - margin);
   const series = engines.map(engine => {
     const countsAt = moment => changes.filter(change => change.engine === engine)
-      .flatMap(change => served[Math.floor((change.askedMillis + moment) / BUCKET_MILLIS)] ?? []);
+      .flatMap(change => served[Math.floor((change.askedMillis + change.pauseFromMillis + moment) / BUCKET_MILLIS)] ?? []);
     const known = moments.filter(moment => countsAt(moment).length > 0);
     const at = pick => known.map(moment => [moment, pick(countsAt(moment))]);
     return { points: at(median), low: at(list => Math.min(...list)), high: at(list => Math.max(...list)) };
   });
   const high = Math.max(1, ...series.flatMap(each => each.high.map(([, count]) => count)));
-  return plot(transport, "ms from the request", "writes in 10 ms", linear(-margin, end), linear(0, high), series);
+  return plot(transport, "ms from the start of the pause", "writes in 10 ms", linear(-margin, end), linear(0, high), series);
 }
 
 function showBeforeAndAfter(runs, { engines: [first, second], kill }) {
@@ -73,7 +73,7 @@ function showBeforeAndAfter(runs, { engines: [first, second], kill }) {
   const how = rows.length === 0 ? "A ratio needs 5 changes or more."
     : `An engine against the other one before and after it, with intervals of ${rows[0].ratio.confidence * 100} %.`;
   section("The same cluster under each engine",
-    element("p", {}, how, kill ? " Restarted nodes are not warm: compare the engines without --kill." : ""),
+    element("p", {}, how, kill ? " Restarted nodes are not warm: compare the engines in a run without kills." : ""),
     rows.length === 0 ? "" : glance(rows),
     table(["transport", "engine", ...runs[0].comparisons.map(each => each.figure)], runs.flatMap(({ transport, comparisons }) => [
       [transport, first, ...comparisons.map(each => each.first)], [transport, second, ...comparisons.map(each => each.second)]])));

@@ -32,7 +32,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "switch",
         description = {
-            "Starts a cluster of server processes on this machine, changes its engine back and forth while writes are in flight, and measures how long they pause. Between the changes it compares the engines.",
+            "Starts a cluster of server processes on this machine, changes its engine back and"
+                    + " forth while writes are in flight, and measures how long they pause."
+                    + " Between the changes it compares the engines.",
             "In the end every node must hold each acknowledged write exactly once."
         },
         mixinStandardHelpOptions = true,
@@ -76,7 +78,8 @@ final class BenchSwitchCommand implements Callable<Integer> {
             names = "--changes",
             paramLabel = "N",
             description =
-                    "How often the engine changes; there and back are two (default: ${DEFAULT-VALUE}).")
+                    "How often the engine changes; there and back are two (default:"
+                            + " ${DEFAULT-VALUE}).")
     private int changes = 20;
 
     @Option(
@@ -96,21 +99,25 @@ final class BenchSwitchCommand implements Callable<Integer> {
             names = "--warm-up",
             paramLabel = "S",
             description =
-                    "How long each engine serves before it is first measured (default: ${DEFAULT-VALUE}).")
+                    "How long each engine serves before it is first measured (default:"
+                            + " ${DEFAULT-VALUE}).")
     private double warmUp = 10;
 
     @Option(
             names = "--kill",
             description =
-                    "Kills a random node (SIGKILL) at a random moment of each change, and starts it again. Writes in flight there end with an unknown outcome.")
+                    "Kills a random node (SIGKILL) at a random moment of each change, and"
+                            + " starts it again. Writes in flight there end with an unknown outcome.")
     private boolean kill;
 
     @Option(
             names = "--kill-within",
             paramLabel = "MILLIS",
             description =
-                    "The latest moment of a kill, from the request for the change (default: ${DEFAULT-VALUE}).")
-    private int killWithinMillis = 200;
+                    "The latest moment of the first kill, from the request (default:"
+                            + " ${DEFAULT-VALUE}). It then adapts, so that about half of the kills"
+                            + " come before the answer.")
+    private int killWithinMillis = 500;
 
     @Option(
             names = "--seed",

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(180)
+@Timeout(600)
 class BenchSwitchCommandTest {
 
     @TempDir private Path folder;
@@ -35,6 +35,7 @@ class BenchSwitchCommandTest {
                         "bench",
                         "switch",
                         "--kill",
+                        "--kill-within=4000",
                         "--changes=2",
                         "--outstanding=8",
                         "--seconds=0.1",
