@@ -82,14 +82,14 @@ class LauncherTest {
     @MethodSource("shells")
     void anyShellPassesOnWhatWasTyped(String shell) throws IOException, InterruptedException {
         program("java", "printf '<%s>' \"$@\"");
-        Path archive = Files.createDirectories(directory.resolve("ø quorate"));
+        Path archive = Files.createDirectories(directory.resolve("cli-ø quorate"));
         Path bin = Files.createDirectories(archive.resolve("bin"));
         Path lib = Files.createDirectories(archive.resolve("lib")).toRealPath();
         for (String jar : List.of("a.jar", "cli-1.jar", "picocli-1.jar", "protobuf-java-1.jar")) {
             Files.createFile(lib.resolve(jar));
         }
         Files.copy(Quorate.root().resolve("distribution/src/bin/quorate"), bin.resolve("quorate"));
-        Files.createSymbolicLink(directory.resolve("link"), Path.of("ø quorate/bin/quorate"));
+        Files.createSymbolicLink(directory.resolve("link"), Path.of("cli-ø quorate/bin/quorate"));
         Files.createFile(directory.resolve("my plugin.jar"));
         List<String> command = new ArrayList<>(List.of(shell.split(" ", -1)));
         command.addAll(List.of("./link", "kv", "put", "a  *", "", "-h"));
