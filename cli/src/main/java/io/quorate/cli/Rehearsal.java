@@ -27,6 +27,7 @@ final class Rehearsal {
                     "kv get key other --json",
                     "kv get --prefix k",
                     "kv list",
+                    "kv export",
                     "kv delete key",
                     "status",
                     "status --json",

@@ -8,6 +8,7 @@ import io.quorate.kv.KvEntry;
 import io.quorate.kv.KvException;
 import io.quorate.kv.RangeQuery;
 import io.quorate.kv.RangeResult;
+import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvScan;
 import io.quorate.kv.client.KvTransaction;
 import io.quorate.server.json.Json;
@@ -23,6 +24,8 @@ final class EntryPrinter {
 
     /** The number of entries between two checks whether the output still has a reader. */
     private static final int CHECKED_ENTRIES = 1_000;
+
+    private static final int CALL_ENTRIES_MAX = 1_000;
 
     private final KvCommandGroup kv;
     private final boolean keysOnly;
@@ -49,13 +52,32 @@ final class EntryPrinter {
             printer.print(result.entries(), result::hasMore);
             return ExitCode.DONE;
         }
-        return kv.ask(
-                client -> {
-                    try (KvScan scan = client.scan(query, at, ReadMode.LINEARIZABLE)) {
-                        printer.print(scan, scan::hasMore);
-                    }
-                    return ExitCode.DONE;
-                });
+        return kv.ask(client -> printer.print(client, query, at));
+    }
+
+    /** Tries one call first: the stream of a scan would take most of a short command's time. */
+    private int print(KvClient client, RangeQuery query, OptionalLong at) {
+        RangeResult first = client.range(beginning(query), at, ReadMode.LINEARIZABLE).join();
+        if (!first.hasMore() || first.entries().size() == query.limit()) {
+            print(first.entries(), first::hasMore);
+        } else {
+            // From the first key again, so that all entries are of one version.
+            try (KvScan scan = client.scan(query, at, ReadMode.LINEARIZABLE)) {
+                print(scan, scan::hasMore);
+            }
+        }
+        return ExitCode.DONE;
+    }
+
+    private static RangeQuery beginning(RangeQuery query) {
+        return new RangeQuery(
+                query.columnFamily(),
+                query.begin(),
+                query.end(),
+                query.offset(),
+                Math.min(query.limit(), CALL_ENTRIES_MAX),
+                query.reverse(),
+                query.keysOnly());
     }
 
     /**
