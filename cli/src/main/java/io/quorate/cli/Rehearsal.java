@@ -17,7 +17,6 @@ import java.util.regex.Pattern;
  */
 final class Rehearsal {
 
-    private static final Pattern ENDPOINTS = Pattern.compile("--endpoints (\\S+)");
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     private static final List<String> COMMANDS =
@@ -87,9 +86,11 @@ final class Rehearsal {
     }
 
     private String awaitEndpoints() throws InterruptedException {
+        // No constant, since every command loads this class.
+        Pattern named = Pattern.compile("--endpoints (\\S+)");
         long begin = System.nanoTime();
         while (System.nanoTime() - begin < PATIENCE_NANOS) {
-            Matcher told = ENDPOINTS.matcher(said.toString());
+            Matcher told = named.matcher(said.toString());
             if (told.find()) {
                 return told.group(1);
             }
