@@ -56,6 +56,12 @@ class MainTest {
     }
 
     @Test
+    void aWordThatHasNoPlaceIsNamed() {
+        assertThat(Cli.run("kv", "gte", "a").err()).contains("there is no command 'gte'");
+        assertThat(Cli.run("kv", "put", "a", "b", "c").err()).contains("'c' is a word too many");
+    }
+
+    @Test
     void theCommandThatWasMeantIsNamed() {
         assertThat(Cli.run("kv", "gte", "a").err()).contains("Did you mean: get?");
         assertThat(Cli.run("stauts").err()).contains("Did you mean: status?");

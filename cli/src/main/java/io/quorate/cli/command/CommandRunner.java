@@ -81,13 +81,26 @@ public final class CommandRunner {
         }
         CommandSpec spec = command.getCommandSpec();
         String help = "; see '" + spec.qualifiedName() + " --help'";
-        Failure failure = new Failure(ExitCode.USAGE, Failure.USAGE, mistake.getMessage() + help);
+        Failure failure = new Failure(ExitCode.USAGE, Failure.USAGE, said(mistake) + help);
         tell(failure, command, CommonOptions.asksForJson(spec, words), new Json());
         similar(mistake)
                 .ifPresentOrElse(
                         meant -> err.println("Did you mean: " + meant + "?"),
                         () -> UnmatchedArgumentException.printSuggestions(mistake, err));
         return ExitCode.USAGE;
+    }
+
+    /** The message of a mistake; picocli names a word that it cannot place by its index. */
+    private static String said(ParameterException mistake) {
+        if (!(mistake instanceof UnmatchedArgumentException unmatched)
+                || unmatched.isUnknownOption()
+                || unmatched.getUnmatched().isEmpty()) {
+            return message(mistake);
+        }
+        String word = "'" + unmatched.getUnmatched().get(0) + "'";
+        return mistake.getCommandLine().getSubcommands().isEmpty()
+                ? word + " is a word too many"
+                : "there is no command " + word;
     }
 
     /** The command that was meant; picocli looks for those of options. */
