@@ -10,6 +10,7 @@ import io.quorate.cli.command.UsageException;
 import io.quorate.kv.client.ClusterMembers;
 import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.client.KvClientException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -26,7 +27,8 @@ import picocli.CommandLine.Spec;
         description = {
             "Adds a node to the members, as a learner: it gets every decision and does not vote.",
             "Start the node itself with a config that lists it with role = \"learner\" beside"
-                    + " the present members."
+                    + " the present members. For a cluster of 'quorate up', this command prints"
+                    + " what to add to its config."
         },
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
@@ -74,6 +76,9 @@ final class ClusterAddCommand implements Callable<Integer> {
         Member member = new Member(id, address, clientAddress, Member.Role.LEARNER);
         try (MemberEdit edit = new MemberEdit(spec, cluster)) {
             ClusterMembers members = edit.add(member, ifVersion.version());
+            cluster.endpoints()
+                    .configWithout(clientAddress)
+                    .ifPresent(config -> tellHowToStart(config, id));
             if (voter) {
                 members = promoted(edit, id);
             }
@@ -89,6 +94,29 @@ final class ClusterAddCommand implements Callable<Integer> {
                     members);
         }
         return ExitCode.DONE;
+    }
+
+    private void tellHowToStart(Path config, NodeId id) {
+        spec.commandLine()
+                .getErr()
+                .printf(
+                        """
+    To start node %s on this machine, add these lines to %s
+
+    [[cluster.members]]
+    id = %s
+    address = "%s"
+    client_address = "%s"
+    role = "learner"
+
+    and run: %s
+    """,
+                        id,
+                        config,
+                        id,
+                        address,
+                        clientAddress,
+                        TypedName.in("quorate up" + cluster.endpoints().again()));
     }
 
     private ClusterMembers promoted(MemberEdit edit, NodeId id) throws InterruptedException {

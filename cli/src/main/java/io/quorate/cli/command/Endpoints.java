@@ -207,6 +207,19 @@ public final class Endpoints {
         return isNamed ? Optional.empty() : Optional.of("quorate up" + again());
     }
 
+    /**
+     * The config file in the cluster's folder, if it lacks the member with this address for
+     * clients.
+     */
+    public Optional<Path> configWithout(String clientAddress) {
+        return asked().folder()
+                .filter(
+                        folder ->
+                                !clientAddress.isEmpty()
+                                        && !folder.endpoints(protocol).contains(clientAddress))
+                .map(folder -> new ClusterFolder(folder.path()).config());
+    }
+
     /** The config of the calls that were made. */
     KvClientConfig used() {
         return used == null ? config() : used;

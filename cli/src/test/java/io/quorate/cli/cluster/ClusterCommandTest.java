@@ -6,7 +6,9 @@ import io.quorate.api.NodeId;
 import io.quorate.cli.Cli;
 import io.quorate.server.node.TestNodes;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -63,6 +65,27 @@ class ClusterCommandTest {
                             "--timeout",
                             "60");
             assertThat(get.out()).as(get.err()).contains("value");
+        }
+    }
+
+    @Test
+    void aNewNodeThatTheFolderLacksGetsItsLinesForTheConfig() throws IOException {
+        try (GrowingCluster cluster = GrowingCluster.start(directory, "raft")) {
+            Path config =
+                    Files.copy(directory.resolve("node-1.toml"), directory.resolve("quorate.toml"));
+            String[] words = {
+                "4",
+                "--address",
+                cluster.address(4),
+                "--client-address",
+                cluster.endpoint(4),
+                "--dir=" + directory
+            };
+            String told = cluster.cluster("add", words).err();
+            assertThat(told).contains("add these lines to " + config, "quorate up --dir");
+            String lines = told.substring(told.indexOf("\n[["), told.indexOf("and run"));
+            Files.writeString(config, lines, StandardOpenOption.APPEND);
+            assertThat(cluster.cluster("add", words).err()).isEmpty();
         }
     }
 
