@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.cli.command.CommandRunner;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.Failure;
+import io.quorate.cli.command.StandardOutput;
 import io.quorate.cli.command.Table;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.json.Json;
@@ -40,6 +41,9 @@ final class ClusterDigestCommand implements Callable<Integer> {
     @ParentCommand private ClusterCommandGroup cluster = new ClusterCommandGroup();
 
     private static final int TRIES = 5;
+
+    /** With all digits of a digest, a row is wider than 80 columns. */
+    private static final int TERMINAL_DIGITS = 32;
 
     @Override
     public Integer call() {
@@ -101,10 +105,17 @@ final class ClusterDigestCommand implements Callable<Integer> {
                                         reply.getNode(),
                                         endpoint,
                                         reply.getDigestPosition(),
-                                        hex(reply)));
+                                        shown(out, hex(reply))));
         nodes.failures().forEach((endpoint, why) -> table.row("?", endpoint, "-", why));
         table.print(out);
         out.println(verdict.sentence);
+    }
+
+    private static String shown(PrintWriter out, String digits) {
+        boolean isTerminal = out instanceof StandardOutput output && output.isTerminal();
+        return isTerminal && digits.length() > TERMINAL_DIGITS
+                ? digits.substring(0, TERMINAL_DIGITS) + "..."
+                : digits;
     }
 
     private static Json json(NodeReplies nodes, Verdict verdict) {
