@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,7 @@ final class AdminCalls implements AutoCloseable {
     }
 
     private final KvClientConfig config;
+    private final Supplier<Duration> timeLeft;
     private final KvProtocol protocol;
     private final Map<String, KvConnection> connections = new TreeMap<>();
 
@@ -44,7 +46,12 @@ final class AdminCalls implements AutoCloseable {
     private String given;
 
     AdminCalls(KvClientConfig config) {
+        this(config, config::timeout);
+    }
+
+    AdminCalls(KvClientConfig config, Supplier<Duration> timeLeft) {
         this.config = config;
+        this.timeLeft = timeLeft;
         this.protocol = KvProtocol.named(config.protocol());
         // Fails here, and not at the first call.
         config.security().check();
@@ -58,7 +65,11 @@ final class AdminCalls implements AutoCloseable {
 
     /** When a call that begins now has to end, by {@link System#nanoTime}. */
     long deadline() {
-        return System.nanoTime() + config.timeout().toNanos();
+        return System.nanoTime() + nanosOfCall();
+    }
+
+    private long nanosOfCall() {
+        return Math.min(config.timeout().toNanos(), timeLeft.get().toNanos());
     }
 
     /**
@@ -119,7 +130,7 @@ final class AdminCalls implements AutoCloseable {
     <Q extends Message, A extends Message> A askOnly(
             String endpoint, KvMethod<Q, A> method, Q request) {
         try {
-            return askAt(endpoint, method, request, config.timeout().toNanos());
+            return askAt(endpoint, method, request, nanosOfCall());
         } catch (KvFailure failure) {
             throw exception(endpoint, failure, Effect.NONE);
         }

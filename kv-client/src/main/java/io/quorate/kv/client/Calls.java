@@ -19,6 +19,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +48,7 @@ final class Calls implements AutoCloseable {
     }
 
     private final KvClientConfig config;
+    private final Supplier<Duration> timeLeft;
     private final Routes routes;
     private final Set<Waiting> waiting = ConcurrentHashMap.newKeySet();
     private final ScheduledExecutorService timer;
@@ -57,7 +59,12 @@ final class Calls implements AutoCloseable {
     private volatile boolean closed;
 
     Calls(KvClientConfig config) {
+        this(config, config::timeout);
+    }
+
+    Calls(KvClientConfig config, Supplier<Duration> timeLeft) {
         this.config = config;
+        this.timeLeft = timeLeft;
         this.routes = new Routes(config);
         // Fails here, and not at the first call.
         config.security().check();
@@ -98,7 +105,7 @@ final class Calls implements AutoCloseable {
 
     /** When a call that begins now has to end, by {@link System#nanoTime}. */
     long deadline() {
-        return System.nanoTime() + config.timeout().toNanos();
+        return System.nanoTime() + Math.min(timeoutNanos(), timeLeft.get().toNanos());
     }
 
     /** The endpoint at which calls begin. */

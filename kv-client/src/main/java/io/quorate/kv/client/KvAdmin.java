@@ -18,11 +18,13 @@ import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvStream;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -47,6 +49,16 @@ public final class KvAdmin implements AutoCloseable {
     /** Makes a client. Connections are made when they are needed. */
     public static KvAdmin create(KvClientConfig config) {
         return new KvAdmin(new AdminCalls(config));
+    }
+
+    /**
+     * The same for work that has one deadline for several calls.
+     *
+     * @param timeLeft asked when a call begins; the call ends within that time, if it is less than
+     *     the timeout
+     */
+    public static KvAdmin create(KvClientConfig config, Supplier<Duration> timeLeft) {
+        return new KvAdmin(new AdminCalls(config, timeLeft));
     }
 
     /** The members of the cluster, as its leader sees them. */

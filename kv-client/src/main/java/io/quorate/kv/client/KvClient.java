@@ -43,6 +43,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * A client of the key-value server. Can be used by many threads; no method blocks but {@link
@@ -76,6 +77,16 @@ public final class KvClient implements AutoCloseable {
      */
     public static KvClient create(KvClientConfig config) {
         return new KvClient(new Calls(config));
+    }
+
+    /**
+     * The same for work that has one deadline for several calls.
+     *
+     * @param timeLeft asked by any thread when a call begins; the call ends within that time, if it
+     *     is less than the timeout. Scans and watches wait for their data by the timeout alone
+     */
+    public static KvClient create(KvClientConfig config, Supplier<Duration> timeLeft) {
+        return new KvClient(new Calls(config, timeLeft));
     }
 
     /** The same client with methods that block. */
