@@ -25,7 +25,7 @@ public final class OtherNetwork implements KvProtocol {
                 KvConnection node, KvMethod<Q, A> method, Q request, long timeoutNanos);
     }
 
-    private final KvProtocol whole = KvProtocol.named(KvProtocol.DEFAULT);
+    private final KvProtocol whole = KvProtocol.all().named(KvProtocol.DEFAULT);
 
     /** Made by its name. */
     public OtherNetwork() {}

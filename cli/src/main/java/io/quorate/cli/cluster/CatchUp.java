@@ -68,6 +68,7 @@ final class CatchUp {
             told = true;
             progress.update(matched(members, node), members.decided(), note(members, node));
             Thread.sleep(PAUSE_MILLIS);
+            edit.beginAgain();
             members = edit.members();
         }
         if (told) {

@@ -51,7 +51,9 @@ final class ClusterDigestCommand implements Callable<Integer> {
         for (int tries = 1;
                 tries < TRIES && verdict(nodes) == Verdict.OPEN && cluster.endpoints().isTimeLeft();
                 tries++) {
-            nodes = NodeReplies.ask(cluster.endpoints().config(), true);
+            NodeReplies later = NodeReplies.ask(cluster.endpoints().config(), true);
+            // The rest of the time may have been too short for a digest.
+            nodes = later.replies().size() < nodes.replies().size() ? nodes : later;
         }
         Verdict verdict = verdict(nodes);
         if (nodes.replies().isEmpty()) {

@@ -54,10 +54,10 @@ final class ClusterTransferCommand implements Callable<Integer> {
     }
 
     /** The new leader, which the old one may not know yet; empty if no node knows it. */
-    private static Optional<NodeId> leader(KvAdmin admin) {
+    private Optional<NodeId> leader(KvAdmin admin) {
         try {
             ClusterMembers members = admin.members();
-            while (members.leader().isEmpty()) {
+            while (members.leader().isEmpty() && cluster.endpoints().isTimeLeft()) {
                 members = admin.members();
             }
             return members.leader();

@@ -3,6 +3,7 @@ package io.quorate.cli.cluster;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.cli.command.CommandRunner;
+import io.quorate.cli.command.Endpoints;
 import io.quorate.cli.command.UsageException;
 import io.quorate.kv.client.ClusterMembers;
 import io.quorate.kv.client.KvAdmin;
@@ -18,17 +19,24 @@ final class MemberEdit implements AutoCloseable {
     private final PrintWriter out;
     private final PrintWriter err;
     private final boolean json;
+    private final Endpoints endpoints;
     private final KvAdmin admin;
 
     MemberEdit(CommandSpec spec, ClusterCommandGroup cluster) {
         this.out = spec.commandLine().getOut();
         this.err = spec.commandLine().getErr();
         this.json = cluster.json();
-        this.admin = cluster.endpoints().connectAdmin();
+        this.endpoints = cluster.endpoints();
+        this.admin = endpoints.connectAdmin();
     }
 
     PrintWriter err() {
         return err;
+    }
+
+    /** Restarts the timeout, after a wait that has a limit of its own. */
+    void beginAgain() {
+        endpoints.beginAgain();
     }
 
     ClusterMembers members() {

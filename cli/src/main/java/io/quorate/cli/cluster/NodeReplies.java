@@ -1,21 +1,15 @@
 package io.quorate.cli.cluster;
 
-import io.quorate.cli.command.Endpoints;
-import io.quorate.cli.command.Failure;
-import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.health.ClusterVerdict;
 import io.quorate.kv.v1.MemberStatus;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.json.StoppedNodes;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * The status replies of a cluster's nodes: of the endpoints given, and of the members they list.
@@ -31,16 +25,9 @@ public record NodeReplies(TreeMap<String, StatusReply> replies, TreeMap<String, 
      * @param digest whether each must read its whole state for a digest
      */
     public static NodeReplies ask(KvClientConfig config, boolean digest) {
-        NodeReplies nodes = new NodeReplies(new TreeMap<>(), new TreeMap<>());
-        Set<String> asked = new TreeSet<>();
-        Set<String> next = new TreeSet<>(config.endpoints());
-        while (!next.isEmpty()) {
-            nodes.ask(config, next, digest);
-            asked.addAll(next);
-            next = nodes.furtherMembers();
-            next.removeAll(asked);
+        try (StatusRound round = new StatusRound(config, digest)) {
+            return round.run();
         }
-        return nodes;
     }
 
     /**
@@ -101,32 +88,10 @@ public record NodeReplies(TreeMap<String, StatusReply> replies, TreeMap<String, 
         return !replies.values().stream().allMatch(StoppedNodes::include);
     }
 
-    /** Asks several nodes at the same time, so that a hanging one does not delay the others. */
-    private void ask(KvClientConfig config, Set<String> endpoints, boolean digest) {
-        List<KvClient> clients = new ArrayList<>();
-        TreeMap<String, CompletableFuture<StatusReply>> answers = new TreeMap<>();
-        for (String endpoint : endpoints) {
-            try {
-                KvClient client = Endpoints.create(config.onlyAt(endpoint));
-                clients.add(client);
-                answers.put(endpoint, client.status(digest));
-            } catch (RuntimeException e) {
-                answers.put(endpoint, CompletableFuture.failedFuture(e));
-            }
-        }
-        answers.forEach((endpoint, answer) -> take(config, endpoint, answer));
-        clients.forEach(KvClient::close);
-    }
-
-    private void take(
-            KvClientConfig config, String endpoint, CompletableFuture<StatusReply> answer) {
-        try {
-            StatusReply reply = StoppedNodes.withoutRole(answer.join());
-            if (replies.values().stream().noneMatch(known -> isSameNode(known, reply))) {
-                replies.put(endpoint, reply);
-            }
-        } catch (RuntimeException e) {
-            failures.put(endpoint, Failure.of(e).reason(config, endpoint));
+    void add(String endpoint, StatusReply answer) {
+        StatusReply reply = StoppedNodes.withoutRole(answer);
+        if (replies.values().stream().noneMatch(known -> isSameNode(known, reply))) {
+            replies.put(endpoint, reply);
         }
     }
 

@@ -24,9 +24,6 @@ public final class Endpoints {
 
     private static final int TIMEOUT_SECONDS = 10;
 
-    /** Too short for an answer from afar, and long enough to fail as other calls do. */
-    private static final Duration LEAST = Duration.ofMillis(100);
-
     /** A command that asks a running cluster only if one of these options names it. */
     public interface AskedByNameOnly {}
 
@@ -110,8 +107,7 @@ public final class Endpoints {
 
     private @Nullable AskedCluster asked;
 
-    /** When the command began to ask, by {@link System#nanoTime}; 0 if it has not. */
-    private long begun;
+    private final SharedTimeout time = new SharedTimeout();
 
     /** The last requested config. */
     private @Nullable KvClientConfig used;
@@ -292,53 +288,58 @@ public final class Endpoints {
 
     /** Restarts the timeout, for a command that sends requests repeatedly. */
     public void beginAgain() {
-        begun = 0;
+        opened().time.beginAgain();
     }
 
-    /** The rest of the timeout of the whole command. */
-    private Duration left(Duration usual) {
-        if (begun == 0) {
-            begun = System.nanoTime();
-        }
-        Duration whole = timeout(usual);
-        if (timeoutSeconds == null) {
-            return whole;
-        }
-        Duration left = whole.minusNanos(System.nanoTime() - begun);
-        return left.compareTo(LEAST) < 0 ? LEAST : left;
+    /** Gives each call the whole timeout until {@link #beginAgain}: for work of any length. */
+    public void limitEachCall() {
+        opened().time.giveToEachCall();
+    }
+
+    private Duration left() {
+        return time.left(timeout());
     }
 
     /**
+     * For calls that begin now: it has the rest of the command's timeout.
+     *
      * @param usual the timeout if none was given
      */
     public KvClientConfig config(Duration usual) {
+        KvClientConfig whole = whole(usual);
+        return within(whole, time.left(whole.timeout()));
+    }
+
+    private KvClientConfig whole(Duration usual) {
         try {
             used = new KvClientConfig(addresses(), timeout(usual), true, protocol, security());
-            return new KvClientConfig(addresses(), left(usual), true, protocol, used.security());
+            return used;
         } catch (IllegalArgumentException e) {
             throw new UsageException(CommandRunner.message(e));
         }
     }
 
-    /** Whether there is time to ask once more. */
-    public boolean isTimeLeft() {
-        return begun == 0 || System.nanoTime() - begun < timeout().toNanos();
+    private static KvClientConfig within(KvClientConfig config, Duration timeout) {
+        return new KvClientConfig(
+                config.endpoints(), timeout, true, config.protocol(), config.security());
     }
 
-    /** For one of several calls that share the time that was given, and else have their own. */
+    /** Whether there is time to ask once more. */
+    public boolean isTimeLeft() {
+        return !time.isOver(timeout());
+    }
+
+    /**
+     * For one of several long calls that share the time that was given, and else have their own.
+     */
     public KvClientConfig configForShare(int parts) {
-        return timeoutSeconds == null ? config() : configForPart(parts);
+        return configForPart(timeoutSeconds == null ? 1 : parts);
     }
 
     /** The same for one of several calls of equal length that are still to make. */
     public KvClientConfig configForPart(int parts) {
-        KvClientConfig all = config();
-        return new KvClientConfig(
-                all.endpoints(),
-                all.timeout().dividedBy(parts),
-                true,
-                all.protocol(),
-                all.security());
+        KvClientConfig all = timeoutSeconds == null ? whole(timeout()) : config();
+        return within(all, all.timeout().dividedBy(parts));
     }
 
     private KvSecurity security() {
@@ -379,17 +380,18 @@ public final class Endpoints {
     }
 
     /**
-     * A client for administration.
+     * A client for administration, whose calls share the command's timeout.
      *
      * @throws UsageException if a file of TLS cannot be used, or another cluster has the addresses
      */
     public KvAdmin connectAdmin() {
         requireSameCluster();
-        return made(KvAdmin::create, config());
+        return made(config -> KvAdmin.create(config, this::left), whole(timeout()));
     }
 
+    /** A client whose calls share the command's timeout. */
     public KvClient connect() {
-        return create(config());
+        return made(config -> KvClient.create(config, this::left), whole(timeout()));
     }
 
     /**

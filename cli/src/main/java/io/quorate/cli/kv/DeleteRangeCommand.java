@@ -93,13 +93,14 @@ final class DeleteRangeCommand implements Callable<Integer> {
             transaction.get().deleteRange(range.columnFamily(), range.key(), range.end());
             return ExitCode.DONE;
         }
-        return SingleWrite.done(kv, kv.change(client -> remove(client, range)));
+        long version =
+                inParts
+                        ? kv.changeInParts(client -> new DeletionInParts(client, range).run())
+                        : kv.change(client -> remove(client, range));
+        return SingleWrite.done(kv, version);
     }
 
-    private long remove(KvClient client, Mutation.DeleteRange range) {
-        if (inParts) {
-            return new DeletionInParts(client, range).run();
-        }
+    private static long remove(KvClient client, Mutation.DeleteRange range) {
         try {
             return client.commit(Transaction.blind(range)).join();
         } catch (CompletionException e) {

@@ -82,7 +82,7 @@ final class ImportCommand implements Callable<Integer> {
         String unit = all == ProgressLine.UNKNOWN ? "lines" : "bytes";
         ProgressLine progress = new ProgressLine(kv.err(), unit);
         long count =
-                kv.change(
+                kv.changeInParts(
                         client -> {
                             try (EntryWriter writer = new EntryWriter(client)) {
                                 TextLines text = TextLines.of(in);

@@ -18,6 +18,7 @@ import java.io.PrintWriter;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -99,11 +100,22 @@ public final class KvCommandGroup implements Runnable, Subcommands.Group {
     KvClient connectToChange() {
         KvClient client = endpoints.connect();
         try {
+            endpoints.limitEachCall();
             endpoints.requireSameCluster(client);
             return client;
         } catch (RuntimeException e) {
             client.close();
             throw e;
+        }
+    }
+
+    /** Runs a line of a shell within one timeout; between lines, completion makes calls. */
+    int timedAsOne(IntSupplier line) {
+        endpoints.beginAgain();
+        try {
+            return line.getAsInt();
+        } finally {
+            endpoints.limitEachCall();
         }
     }
 
@@ -171,6 +183,12 @@ public final class KvCommandGroup implements Runnable, Subcommands.Group {
                     }
                     return request.apply(client);
                 });
+    }
+
+    /** The same for a change of any size, of which each part has the whole timeout. */
+    <T> T changeInParts(Function<KvClient, T> request) {
+        endpoints.limitEachCall();
+        return change(request);
     }
 
     /** Asks the servers; within a shell over its connection. */

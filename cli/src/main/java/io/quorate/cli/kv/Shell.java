@@ -147,9 +147,10 @@ final class Shell implements AutoCloseable {
     }
 
     private int perform(List<String> words, int before) {
-        if (words.isEmpty()) {
-            return before;
-        }
+        return words.isEmpty() ? before : settings.timedAsOne(() -> perform(words));
+    }
+
+    private int perform(List<String> words) {
         try {
             boolean alone = words.size() == 1;
             switch (words.get(0)) {

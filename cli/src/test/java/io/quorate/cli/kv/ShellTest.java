@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.Cli;
+import io.quorate.cli.OtherNetwork;
+import io.quorate.cli.SlowNetwork;
 import io.quorate.cli.command.ExitCode;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -52,6 +54,16 @@ class ShellTest extends StandaloneNode {
 
     private Cli piped(String... lines) throws IOException {
         return piped(settings(), lines);
+    }
+
+    @Test
+    void eachLineHasTheWholeTimeout() throws IOException {
+        // The first calls of a process are slow.
+        piped("put a 0");
+        OtherNetwork.use(new SlowNetwork(110));
+        KvCommandGroup settings = settings("--timeout=1", "--protocol", OtherNetwork.NAME);
+        Cli done = piped(settings, "put a 1\n".repeat(12));
+        assertThat(done.exit()).as(done.err()).isZero();
     }
 
     @Test
