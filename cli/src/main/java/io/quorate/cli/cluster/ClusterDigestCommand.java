@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.cli.command.CommandRunner;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.Failure;
+import io.quorate.cli.command.StandardOutput;
 import io.quorate.cli.command.Table;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.json.Json;
@@ -41,13 +42,18 @@ final class ClusterDigestCommand implements Callable<Integer> {
 
     private static final int TRIES = 5;
 
+    /** With all digits of a digest, a row is wider than 80 columns. */
+    private static final int TERMINAL_DIGITS = 32;
+
     @Override
     public Integer call() {
         NodeReplies nodes = NodeReplies.ask(cluster.endpoints().config(), true);
         for (int tries = 1;
                 tries < TRIES && verdict(nodes) == Verdict.OPEN && cluster.endpoints().isTimeLeft();
                 tries++) {
-            nodes = NodeReplies.ask(cluster.endpoints().config(), true);
+            NodeReplies later = NodeReplies.ask(cluster.endpoints().config(), true);
+            // The rest of the time may have been too short for a digest.
+            nodes = later.replies().size() < nodes.replies().size() ? nodes : later;
         }
         Verdict verdict = verdict(nodes);
         if (nodes.replies().isEmpty()) {
@@ -101,10 +107,17 @@ final class ClusterDigestCommand implements Callable<Integer> {
                                         reply.getNode(),
                                         endpoint,
                                         reply.getDigestPosition(),
-                                        hex(reply)));
+                                        shown(out, hex(reply))));
         nodes.failures().forEach((endpoint, why) -> table.row("?", endpoint, "-", why));
         table.print(out);
         out.println(verdict.sentence);
+    }
+
+    private static String shown(PrintWriter out, String digits) {
+        boolean isTerminal = out instanceof StandardOutput output && output.isTerminal();
+        return isTerminal && digits.length() > TERMINAL_DIGITS
+                ? digits.substring(0, TERMINAL_DIGITS) + "..."
+                : digits;
     }
 
     private static Json json(NodeReplies nodes, Verdict verdict) {
