@@ -5,15 +5,19 @@ import io.quorate.api.NodeId;
 import io.quorate.cli.command.CommandRunner;
 import io.quorate.cli.command.Overrides;
 import io.quorate.cli.command.ProtocolNames;
+import io.quorate.cli.command.ShellWord;
 import io.quorate.cli.command.UsageException;
 import io.quorate.kv.protocol.KvFrontEndProvider;
 import io.quorate.server.config.ClientProtocols;
 import io.quorate.server.config.Config;
 import io.quorate.server.config.ConfigReader;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -22,6 +26,8 @@ import picocli.CommandLine.Option;
 final class NodeOptions {
 
     private static final String CONFIG_VARIABLE = "CONFIG_PATH";
+    private static final Pattern SECRET =
+            Pattern.compile("(?s)^([^=]*(?:password|secret|token)\\s*=).*");
 
     @Option(
             names = "--config",
@@ -67,6 +73,25 @@ final class NodeOptions {
     /** Whether one node is named. */
     boolean isOfOne() {
         return node != null;
+    }
+
+    /**
+     * The command that starts a node with these options. It gets into logs, so it omits secrets.
+     */
+    String serveCommand(NodeId self) {
+        List<Object> words = new ArrayList<>(List.of("quorate", "serve"));
+        file().ifPresent(path -> words.addAll(List.of("--config", path.toAbsolutePath())));
+        words.addAll(List.of("--node", self));
+        if (port != null) {
+            words.addAll(List.of("--port", port));
+        }
+        if (!protocol.equals(ClientProtocols.MAIN)) {
+            words.addAll(List.of("--protocol", protocol));
+        }
+        for (String set : overrides.all()) {
+            words.addAll(List.of("--set", SECRET.matcher(set).replaceFirst("$1...")));
+        }
+        return words.stream().map(ShellWord::of).collect(Collectors.joining(" "));
     }
 
     /** The config, with its mistakes. */

@@ -3,6 +3,7 @@ package io.quorate.cli;
 import io.quorate.api.NodeId;
 import io.quorate.cli.command.CommandRunner;
 import io.quorate.cli.command.ExitCode;
+import io.quorate.cli.command.TypedName;
 import io.quorate.server.node.Cure;
 import io.quorate.server.node.Node;
 import io.quorate.server.node.NodeStop;
@@ -49,7 +50,7 @@ final class NodeProcess {
                         + (stop.restartHelps()
                                 ? " has stopped, start it again: "
                                 : " has stopped: ")
-                        + cure.message(stop.error()));
+                        + TypedName.in(cure.message(stop.error())));
         close.await();
         return stop.restartHelps() ? ExitCode.STOPPED : ExitCode.NEEDS_CARE;
     }

@@ -54,7 +54,7 @@ final class ServeCommand implements Callable<Integer> {
             names = "--rebuild",
             description = {
                 "Copies the state of another replica to the node before it starts. A node needs"
-                        + " this when it reports that it has diverged; it serves no clients then.",
+                        + " this when it reports that it has diverged, or that its store is damaged.",
                 "Its old state is set aside in its folder; its log stays."
             })
     private boolean rebuild;
@@ -73,11 +73,13 @@ final class ServeCommand implements Callable<Integer> {
         try {
             return run(config);
         } catch (ConsensusException e) {
-            Cure cure = new Cure(config, command(config));
+            Cure cure = new Cure(config, options.serveCommand(config.self()));
             if (new NodeStop(e.error()).restartHelps()) {
                 throw new ConsensusException(cure.addedTo(e.error()), e);
             }
-            spec.commandLine().getErr().println("quorate: " + cure.message(e.error()));
+            spec.commandLine()
+                    .getErr()
+                    .println("quorate: " + TypedName.in(cure.message(e.error())));
             return ExitCode.NEEDS_CARE;
         }
     }
@@ -102,7 +104,9 @@ final class ServeCommand implements Callable<Integer> {
         Node running = start(config, folder);
         NodeProcess process =
                 new NodeProcess(
-                        running, new Cure(config, command(config)), spec.commandLine().getErr());
+                        running,
+                        new Cure(config, options.serveCommand(config.self())),
+                        spec.commandLine().getErr());
         out.println(
                 "node "
                         + config.self()
@@ -131,16 +135,6 @@ final class ServeCommand implements Callable<Integer> {
                                     + " put greeting hello"));
         }
         return process.await();
-    }
-
-    /** The command that starts this node. */
-    private String command(NodeConfig config) {
-        return "quorate serve"
-                + options.file()
-                        .map(file -> " --config " + ShellWord.of(file.toAbsolutePath()))
-                        .orElse("")
-                + " --node "
-                + config.self();
     }
 
     /** A node that a restore was to fill would otherwise vote with an empty state. */

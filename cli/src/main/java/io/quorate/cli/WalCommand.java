@@ -9,9 +9,11 @@ import io.quorate.api.StorageReport;
 import io.quorate.cli.command.CommandRunner;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.Table;
+import io.quorate.cli.command.TypedName;
 import io.quorate.cli.command.UsageException;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.json.Json;
+import io.quorate.server.node.Cure;
 import io.quorate.server.node.NodeTrial;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -119,7 +121,7 @@ final class WalCommand implements Runnable {
             if (!(e.error() instanceof ConsensusError.Corrupt)) {
                 throw e;
             }
-            damaged(out, (ConsensusError.Corrupt) e.error());
+            damaged(out, directory, (ConsensusError.Corrupt) e.error());
             return ExitCode.FAILED;
         }
         if (json) {
@@ -173,7 +175,8 @@ final class WalCommand implements Runnable {
         return Files.isDirectory(within) ? within : directory;
     }
 
-    private void damaged(PrintWriter out, ConsensusError.Corrupt damage) {
+    private void damaged(PrintWriter out, Path directory, ConsensusError.Corrupt damage) {
+        String cure = TypedName.in(Cure.withoutConfig(directory, damage));
         out.println(
                 json
                         ? new Json()
@@ -181,12 +184,15 @@ final class WalCommand implements Runnable {
                                 .put("file", damage.file())
                                 .put("offset", damage.offset())
                                 .put("problem", damage.detail())
+                                .put("cure", cure)
                         : "damaged: "
                                 + damage.file()
                                 + " at offset "
                                 + damage.offset()
                                 + ": "
-                                + damage.detail());
+                                + damage.detail()
+                                + System.lineSeparator()
+                                + cure);
     }
 
     private static void print(PrintWriter out, StorageReport report, LogContents contents) {

@@ -107,7 +107,9 @@ class WalCommandTest {
         for (String command : List.of("verify", "inspect")) {
             Cli told = Cli.run("wal", command, node().toString());
             assertThat(told.exit()).isEqualTo(1);
-            assertThat(told.out()).contains("damaged: ").contains("note-0");
+            assertThat(told.out())
+                    .contains("damaged: ")
+                    .contains("note-0", "quorate cluster remove");
         }
     }
 

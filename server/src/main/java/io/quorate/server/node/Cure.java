@@ -29,7 +29,7 @@ public final class Cure {
     /** The advice after {@code error}; empty if the message of the error is enough. */
     public Optional<String> of(ConsensusError error) {
         if (error instanceof ConsensusError.Corrupt damage) {
-            return Optional.of(isInStore(damage) ? newState() : newNode());
+            return Optional.of(isInStore(config.dataDirectory(), damage) ? newState() : newNode());
         }
         if (error instanceof ConsensusError.Diverged) {
             return Optional.of(newState());
@@ -40,6 +40,15 @@ public final class Cure {
         return error instanceof ConsensusError.Amnesia && !isAlone()
                 ? Optional.of("run: " + remove())
                 : Optional.empty();
+    }
+
+    /** The advice for damage in the folder of a node whose config is not known. */
+    public static String withoutConfig(Path directory, ConsensusError.Corrupt damage) {
+        String cure =
+                isInStore(directory, damage)
+                        ? "start the node with 'quorate serve --rebuild' and its usual options"
+                        : "remove the node with 'quorate cluster remove', and add one under a new number";
+        return cure + "; if it is the only node, restore a backup instead";
     }
 
     /** The advice for a process without permission for the files, which are undamaged. */
@@ -74,8 +83,8 @@ public final class Cure {
     }
 
     /** Whether the state is damaged, and not the log with the node's promises to its peers. */
-    private boolean isInStore(ConsensusError.Corrupt damage) {
-        Path store = config.dataDirectory().resolve(NodeConfig.STORE_FOLDER);
+    private static boolean isInStore(Path directory, ConsensusError.Corrupt damage) {
+        Path store = directory.resolve(NodeConfig.STORE_FOLDER);
         Path file = Path.of(damage.file());
         return file.startsWith(store) || file.startsWith(real(store));
     }

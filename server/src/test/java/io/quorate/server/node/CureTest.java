@@ -36,7 +36,7 @@ class CureTest {
         return NodeConfigs.of(config, NodeId.of(Math.min(members, 2)));
     }
 
-    private static ConsensusError damageIn(NodeConfig config, String folder) {
+    private static ConsensusError.Corrupt damageIn(NodeConfig config, String folder) {
         Path file = config.dataDirectory().resolve(folder).resolve("file");
         return new ConsensusError.Corrupt(file.toString(), 0, "damaged");
     }
@@ -46,6 +46,8 @@ class CureTest {
         NodeConfig config = config(3);
         Cure cure = new Cure(config, SERVE);
         assertThat(cure.of(damageIn(config, "kv")).orElseThrow()).endsWith(SERVE + " --rebuild");
+        assertThat(Cure.withoutConfig(config.dataDirectory(), damageIn(config, "kv")))
+                .contains("--rebuild");
         assertThat(cure.of(new ConsensusError.Diverged(1, Bytes.EMPTY, Bytes.EMPTY)).orElseThrow())
                 .endsWith(SERVE + " --rebuild");
         assertThat(cure.of(damageIn(config, "consensus")).orElseThrow())
