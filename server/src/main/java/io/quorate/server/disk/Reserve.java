@@ -1,6 +1,7 @@
 package io.quorate.server.disk;
 
 import java.io.IOException;
+import java.nio.channels.ClosedByInterruptException;
 import java.util.Locale;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -119,6 +120,9 @@ final class Reserve {
     private void keep(long moreBytes) throws IOException {
         try {
             volume.keep(moreBytes);
+        } catch (ClosedByInterruptException e) {
+            // The node stops, and its next start may need what is kept so far.
+            Thread.currentThread().interrupt();
         } catch (IOException e) {
             volume.release();
             throw e;

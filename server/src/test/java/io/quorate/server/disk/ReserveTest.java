@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.server.disk.Reserve.Room;
 import java.io.IOException;
+import java.nio.channels.ClosedByInterruptException;
 import org.junit.jupiter.api.Test;
 
 class ReserveTest {
@@ -48,6 +49,9 @@ class ReserveTest {
 
         @Override
         public void keep(long moreBytes) throws IOException {
+            if (Thread.currentThread().isInterrupted()) {
+                throw new ClosedByInterruptException();
+            }
             kept = Math.min(quota, kept + moreBytes);
             if (kept == quota) {
                 failures++;
@@ -66,6 +70,20 @@ class ReserveTest {
             reserve.look();
         }
         return reserve.look();
+    }
+
+    @Test
+    void nodeThatStopsWhileItsReserveGrowsKeepsIt() throws IOException {
+        FakeVolume roomy = new FakeVolume(10_000 * MIB);
+        Reserve growing = new Reserve(roomy, SEGMENT);
+        growing.look();
+        Thread.currentThread().interrupt();
+        try {
+            growing.look();
+        } finally {
+            Thread.interrupted();
+        }
+        assertThat(roomy.kept).isPositive();
     }
 
     @Test
