@@ -3,6 +3,7 @@ package io.quorate.server.observe;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
@@ -17,13 +18,18 @@ import io.quorate.kv.v1.StatusReply;
 import java.util.OptionalLong;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The metrics of a node in the format of Prometheus. All values of a reply come from one status of
  * the node, as {@code /status} shows it.
  */
 final class Metrics implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Metrics.class);
 
     private final PrometheusMeterRegistry registry;
     private final NodeView view;
@@ -78,9 +84,22 @@ final class Metrics implements AutoCloseable {
         new JvmMemoryMetrics().bindTo(registry);
         new JvmThreadMetrics().bindTo(registry);
         collections.bindTo(registry);
-        new ProcessorMetrics().bindTo(registry);
+        bindIfReadable(registry, "processors", ProcessorMetrics::new);
         new UptimeMetrics().bindTo(registry);
-        new FileDescriptorMetrics().bindTo(registry);
+        bindIfReadable(registry, "open files", FileDescriptorMetrics::new);
+    }
+
+    /** Java fails to describe the system under some layouts of cgroups; a node serves without. */
+    static void bindIfReadable(
+            PrometheusMeterRegistry registry, String subject, Supplier<MeterBinder> metrics) {
+        try {
+            metrics.get().bindTo(registry);
+        } catch (RuntimeException | InternalError e) {
+            LOG.warn(
+                    "there are no metrics of {}, since Java cannot read them here: {}",
+                    subject,
+                    e.toString());
+        }
     }
 
     private Gauge bindInfo() {

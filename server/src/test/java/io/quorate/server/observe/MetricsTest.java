@@ -1,0 +1,24 @@
+package io.quorate.server.observe;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.micrometer.core.instrument.binder.system.UptimeMetrics;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import org.junit.jupiter.api.Test;
+
+class MetricsTest {
+
+    @Test
+    void metricsThatJavaCannotReadAreLeftOut() {
+        PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+        Metrics.bindIfReadable(
+                registry,
+                "processors",
+                () -> {
+                    throw new NullPointerException();
+                });
+        Metrics.bindIfReadable(registry, "uptime", UptimeMetrics::new);
+        assertThat(registry.scrape()).contains("process_uptime");
+    }
+}
