@@ -47,6 +47,8 @@ public final class Logging {
         context.getLogger(OWN).setLevel(own);
         Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
         root.setLevel(own.isGreaterOrEqual(Level.WARN) ? own : Level.WARN);
+        // It warns on machines that have only a loopback interface, which does no harm.
+        context.getLogger("io.netty.util.internal.MacAddressUtil").setLevel(Level.OFF);
     }
 
     /** The present level, in lower case; empty if the process does not log through logback. */
