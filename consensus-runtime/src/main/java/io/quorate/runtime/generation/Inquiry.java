@@ -86,7 +86,7 @@ final class Inquiry {
         }
         return links.stream().anyMatch(link -> link.peer().equals(node) && link.connected())
                 ? "is connected and does not answer: it runs an older build, or hangs; upgrade or restart it"
-                : "cannot be reached; start it, or leave it out";
+                : "cannot be reached; start it, or leave it out (--without)";
     }
 
     void refuse(String why) {

@@ -278,7 +278,10 @@ public final class SwitchableEngine implements ConsensusEngine {
         Stage stage = serving;
         ConsensusError why = failure;
         if (stage != null && why == null) {
-            return stage.status();
+            EngineStatus status = stage.status();
+            if (!isJoining(status)) {
+                return status;
+            }
         }
         Health health = why == null ? Health.STARTING : Health.FAILED;
         return new EngineStatus(
@@ -297,6 +300,11 @@ public final class SwitchableEngine implements ConsensusEngine {
                 Optional.ofNullable(why));
     }
 
+    /** A node that joins a later generation closes its engine before the next one starts. */
+    private boolean isJoining(EngineStatus status) {
+        return status.health() == Health.CLOSED && !closed;
+    }
+
     @Override
     public String quorum() {
         Stage stage = serving;
@@ -308,6 +316,9 @@ public final class SwitchableEngine implements ConsensusEngine {
         Stage stage = serving;
         if (stage == null || failure != null) {
             return "node " + site.context().self() + ": " + whyIdle().message();
+        }
+        if (isJoining(stage.status())) {
+            return "node " + site.context().self() + " starts the engine that the others run";
         }
         String complaint = exchange.complaint();
         return stage.engine().explain() + (complaint.isEmpty() ? "" : "; " + complaint);

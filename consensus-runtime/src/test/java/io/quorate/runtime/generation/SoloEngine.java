@@ -147,7 +147,7 @@ final class SoloEngine implements ConsensusEngine {
         return new EngineStatus(
                 context.self(),
                 name(),
-                EngineStatus.Health.RUNNING,
+                closed ? EngineStatus.Health.CLOSED : EngineStatus.Health.RUNNING,
                 "leader",
                 true,
                 Optional.of(context.self()),

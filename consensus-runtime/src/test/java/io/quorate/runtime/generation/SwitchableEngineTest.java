@@ -11,6 +11,7 @@ import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineContext;
 import io.quorate.api.EngineLimits;
 import io.quorate.api.EngineProvider;
+import io.quorate.api.EngineStatus;
 import io.quorate.api.Envelope;
 import io.quorate.api.EnvelopeListener;
 import io.quorate.api.Member;
@@ -226,7 +227,12 @@ class SwitchableEngineTest {
     @Test
     void closesItsEngineBeforeALaterOneGetsTheState() throws Exception {
         CompletableFuture<Boolean> wasClosed = new CompletableFuture<>();
-        startNext = started -> wasClosed.complete(first.join().isClosed());
+        CompletableFuture<EngineStatus> meanwhile = new CompletableFuture<>();
+        startNext =
+                started -> {
+                    wasClosed.complete(first.join().isClosed());
+                    meanwhile.complete(engine.status());
+                };
         begin();
 
         post.deliver(
@@ -235,6 +241,7 @@ class SwitchableEngineTest {
                         new SnapshotInfo(10, Bytes.EMPTY, 0, 0)));
 
         assertThat(in(wasClosed)).isTrue();
+        assertThat(in(meanwhile).health()).isEqualTo(EngineStatus.Health.STARTING);
     }
 
     @Test

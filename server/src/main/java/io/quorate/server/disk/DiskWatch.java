@@ -85,7 +85,9 @@ public final class DiskWatch implements AutoCloseable {
     /** Why this node should not take on work that needs room; empty if it has room. */
     public Optional<String> lackOfRoom() {
         Room now = room;
-        return now.full() ? Optional.of("has a full disk: " + now.figures()) : Optional.empty();
+        return now.full()
+                ? Optional.of("has a full disk: " + now.figures() + "; make room first")
+                : Optional.empty();
     }
 
     /** Adds the state of the disk to a status. */
