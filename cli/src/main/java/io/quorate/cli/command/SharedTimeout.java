@@ -15,7 +15,7 @@ public final class SharedTimeout {
     private boolean running;
     private long begunNanos;
 
-    /** Lets it run anew from the next call. */
+    /** Lets it run again from the next call. */
     synchronized void beginAgain() {
         shared = true;
         running = false;
