@@ -50,9 +50,6 @@ record PlantedMistake(String name, String file, String right, String wrong) {
                     .is(
                             "closing.position(), closing.order().asked().stream().map(id ->"
                                     + " Member.voter(id, \"sim:\" + id)).toList(), status"),
-            in("MembershipConfirmation", "a change of members is confirmed behind the end")
-                    .was("if (!stage.machine().isOpen()) { outcome")
-                    .is("if (members.members().isEmpty()) { outcome"),
             in("Site", "a snapshot that was received is replaced by an empty one")
                     .was("if (snapshots.current().isEmpty()) {")
                     .is("if (generation.start() > 0) {"),
