@@ -1,6 +1,7 @@
 package io.quorate.kv;
 
 import io.quorate.api.Bytes;
+import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
@@ -34,7 +35,7 @@ public final class KvSnapshotFormat {
     /** Writes a state. Does not close {@code out}. */
     public static void write(KvContents contents, OutputStream out) throws IOException {
         CheckedOutputStream checked = new CheckedOutputStream(out, new CRC32C());
-        DataOutputStream data = new DataOutputStream(checked);
+        DataOutputStream data = new DataOutputStream(new BufferedOutputStream(checked));
         data.writeInt(MAGIC);
         data.writeInt(VERSION);
         data.writeLong(contents.position());
@@ -58,6 +59,7 @@ public final class KvSnapshotFormat {
                 });
         data.writeByte(END);
         data.writeLong(count[0]);
+        data.flush();
         data.writeInt((int) checked.getChecksum().getValue());
         data.flush();
     }

@@ -79,6 +79,16 @@ public interface KvStore extends AutoCloseable {
         return Optional.empty();
     }
 
+    /**
+     * Whether the history of many versions may be packed into one entry, which saves most entries
+     * of a write. Packs differ between replicas. So a store that returns true computes {@link
+     * #digest}, {@link #snapshot} and {@link #view} from {@code
+     * io.quorate.kv.state.UnpackedContents}.
+     */
+    default boolean packsHistory() {
+        return false;
+    }
+
     /** The names of the column families, in alphabetical order. */
     List<String> columnFamilies();
 

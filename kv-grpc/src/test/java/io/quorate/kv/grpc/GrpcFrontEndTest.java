@@ -234,9 +234,9 @@ class GrpcFrontEndTest {
         List<LateReader<?, ?>> readers = new ArrayList<>();
         for (int i = 0; i < 21; i++) {
             readers.add(call.get());
-// While a channel connects, later calls can overtake earlier ones.
-awaitCalls(i + 1);
-}
+            // While a channel connects, later calls can overtake earlier ones.
+            awaitCalls(i + 1);
+        }
         readers.forEach(LateReader::read);
         LateReader<?, ?> newest = readers.remove(20);
         int answered = 0;
@@ -285,7 +285,8 @@ awaitCalls(i + 1);
     @Test
     void callsThatTheirClientEndsEarlyLeaveTheOthersAlone() throws Exception {
         ManagedChannel channel = channel(frontEnd(10, LONG_NANOS));
-        LateReader<RangeRequest, RangeReply> slow = stream(channel, 2, LARGE_BYTES); awaitCalls(1);
+        LateReader<RangeRequest, RangeReply> slow = stream(channel, 2, LARGE_BYTES);
+        awaitCalls(1);
         for (int i = 0; i < 1_000; i++) {
             stream(channel, 2, LARGE_BYTES).call.cancel("closed", null);
         }

@@ -150,10 +150,6 @@ final class Generation {
         return position;
     }
 
-    long durablePosition() {
-        return durablePosition;
-    }
-
     /** Creates a family in RocksDB. It is not part of the store until the catalog names it. */
     Family newFamily(String name) throws IOException {
         if (spare.isEmpty()) {
@@ -206,10 +202,13 @@ final class Generation {
     }
 
     /**
-     * Makes all earlier writes durable. No column family may be created or dropped during this;
-     * other writes may continue.
+     * Makes the writes up to a position durable. No column family may be created or dropped during
+     * this; other writes may continue.
      */
-    void flush() throws IOException {
+    void flushThrough(long needed) throws IOException {
+        if (durablePosition >= needed) {
+            return;
+        }
         long covered = position;
         List<ColumnFamilyHandle> all = new ArrayList<>();
         all.add(db.system());

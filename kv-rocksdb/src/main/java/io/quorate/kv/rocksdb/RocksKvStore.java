@@ -16,6 +16,7 @@ import io.quorate.kv.RangeQuery;
 import io.quorate.kv.RangeResult;
 import io.quorate.kv.StateDigest;
 import io.quorate.kv.StoreSize;
+import io.quorate.kv.state.UnpackedContents;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -224,6 +225,11 @@ final class RocksKvStore implements KvStore {
     }
 
     @Override
+    public boolean packsHistory() {
+        return true;
+    }
+
+    @Override
     public List<String> columnFamilies() {
         return reading(() -> List.copyOf(generation.families().keySet()));
     }
@@ -244,7 +250,7 @@ final class RocksKvStore implements KvStore {
     @Override
     public StateDigest digest() {
         try (View view = holding(writing, () -> viewOfNow(false))) {
-            return KvDigest.of(view);
+            return KvDigest.of(new UnpackedContents(view));
         } catch (IOException e) {
             throw DamagedDatabaseException.unchecked(e);
         }
@@ -281,9 +287,7 @@ final class RocksKvStore implements KvStore {
                 familiesFixed,
                 () -> {
                     requireOpen();
-                    if (generation.durablePosition() < snapshotPosition) {
-                        generation.flush();
-                    }
+                    generation.flushThrough(snapshotPosition);
                     return generation;
                 });
     }
@@ -378,7 +382,7 @@ final class RocksKvStore implements KvStore {
         try {
             if (failure == null) {
                 storeSkipped();
-                makeAllDurable();
+                generation.flushThrough(generation.position());
             }
             return true;
         } catch (StoreFullException e) {
@@ -391,12 +395,6 @@ final class RocksKvStore implements KvStore {
             generation.close();
             List.copyOf(retired).forEach(Generation::close);
             directory.close();
-        }
-    }
-
-    private void makeAllDurable() throws IOException {
-        if (generation.durablePosition() < generation.position()) {
-            generation.flush();
         }
     }
 

@@ -3,6 +3,7 @@ package io.quorate.kv.rocksdb;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.StateSnapshot;
 import io.quorate.kv.KvSnapshotFormat;
+import io.quorate.kv.state.UnpackedContents;
 import java.io.IOException;
 import java.io.OutputStream;
 
@@ -29,7 +30,7 @@ final class RocksSnapshot implements StateSnapshot {
 
     @Override
     public void writeTo(OutputStream out) throws IOException {
-        KvSnapshotFormat.write(view, out);
+        KvSnapshotFormat.write(new UnpackedContents(view), out);
         try {
             ending.written(view.position());
         } catch (ConsensusException e) {

@@ -35,7 +35,7 @@ final class GenerationTest {
                 new Thread(
                         () -> {
                             try {
-                                generation.flush();
+                                generation.flushThrough(generation.position());
                                 flushed.complete(null);
                             } catch (IOException | RuntimeException e) {
                                 flushed.completeExceptionally(e);

@@ -4,7 +4,6 @@ import io.quorate.api.Bytes;
 import io.quorate.kv.ChangePage;
 import io.quorate.kv.ChangeQuery;
 import io.quorate.kv.KvChange;
-import io.quorate.kv.KvCursor;
 import io.quorate.kv.KvException;
 import io.quorate.kv.KvView;
 import io.quorate.kv.state.HistoryRecord.WrittenKey;
@@ -20,13 +19,15 @@ final class ChangeReader {
     private static final int RECORDS_MAX = 2_000;
 
     private final KvView view;
+    private final HistoryIndex index;
     private final ChangeQuery query;
     private final List<KvChange> changes = new ArrayList<>();
     private long bytes;
     private int records;
 
-    ChangeReader(KvView view, ChangeQuery query) {
+    ChangeReader(KvView view, HistoryIndex index, ChangeQuery query) {
         this.view = view;
+        this.index = index;
         this.query = query;
     }
 
@@ -41,22 +42,18 @@ final class ChangeReader {
         if (before > view.position()) {
             return new ChangePage(List.of(), before);
         }
-        PastReader reader = new PastReader(view, query.columnFamily(), before);
+        PastReader reader = new PastReader(view, index, query.columnFamily(), before);
         if (!StateRecords.exist(view)) {
             return new ChangePage(List.of(), view.position());
         }
-        KvCursor history = view.cursor(Layout.FAMILY);
-        boolean there = history.seek(Layout.history(query.fromVersion()));
+        HistoryCursor history = new HistoryCursor(view, before);
         long through = before;
-        while (there && history.key().startsWith(Layout.HISTORY)) {
-            long version = Layout.number(history.key(), Layout.HISTORY.size());
+        while (history.next()) {
             if (isFull()) {
                 return new ChangePage(changes, through);
             }
-            add(version, HistoryRecord.decode(history.value()), reader);
-            through = version;
-            history.next();
-            there = history.isValid();
+            through = history.version();
+            add(through, history.record(), reader);
         }
         return new ChangePage(changes, Math.max(through, view.position()));
     }

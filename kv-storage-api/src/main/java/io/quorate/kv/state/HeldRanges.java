@@ -15,7 +15,7 @@ final class HeldRanges implements HeldVersion {
     private final HeldState state;
     private final long version;
     private final Executor readers;
-    private final WrittenKeys writtenKeys = new WrittenKeys();
+    private final HistoryIndex index = new HistoryIndex();
 
     HeldRanges(HeldState state, long version, Executor readers) {
         this.state = state;
@@ -29,8 +29,8 @@ final class HeldRanges implements HeldVersion {
                 () ->
                         state.read(
                                 view ->
-                                        new PastReader(view, query.columnFamily(), version)
-                                                .range(query, writtenKeys)),
+                                        new PastReader(view, index, query.columnFamily(), version)
+                                                .range(query)),
                 readers);
     }
 

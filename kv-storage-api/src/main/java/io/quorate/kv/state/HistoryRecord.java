@@ -2,15 +2,15 @@ package io.quorate.kv.state;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.KeyRange;
-import java.io.ByteArrayInputStream;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /**
  * The keys and ranges that one version wrote.
@@ -47,6 +47,22 @@ record HistoryRecord(List<WrittenKey> keys, List<KeyRange> ranges, long imageByt
                     OVERHEAD_BYTES + range.begin().size() + range.end().map(Bytes::size).orElse(0);
         }
         return weight;
+    }
+
+    /**
+     * Passes on each before-image under its key in the hidden column family.
+     *
+     * @param images one for each key; without bytes if the key has kept its value
+     */
+    void forEachImage(long version, List<Bytes> images, BiConsumer<Bytes, Bytes> visitor) {
+        for (int i = 0; i < images.size(); i++) {
+            if (!images.get(i).isEmpty()) {
+                WrittenKey written = keys.get(i);
+                visitor.accept(
+                        Layout.before(written.incarnation(), written.key(), version),
+                        images.get(i));
+            }
+        }
     }
 
     /** The stored bytes. The names of column families have one byte for each character. */
@@ -88,36 +104,44 @@ record HistoryRecord(List<WrittenKey> keys, List<KeyRange> ranges, long imageByt
         out.putShort((short) family.length()).put(family.getBytes(StandardCharsets.US_ASCII));
     }
 
-    private static void write(ByteBuffer out, Bytes bytes) {
+    /** Writes bytes behind their length. */
+    static void write(ByteBuffer out, Bytes bytes) {
         bytes.copyTo(out.putInt(bytes.size()));
     }
 
     /** Reads the bytes of {@link #encode} from a store that is trusted. */
     static HistoryRecord decode(Bytes record) {
-        DataInputStream in = new DataInputStream(new ByteArrayInputStream(record.toByteArray()));
+        ByteBuffer in = record.asByteBuffer();
         try {
-            long imageBytes = in.readLong();
-            List<WrittenKey> keys = new ArrayList<>();
-            for (int i = in.readInt(); i > 0; i--) {
-                keys.add(new WrittenKey(in.readUTF(), in.readLong(), read(in)));
+            long imageBytes = in.getLong();
+            List<WrittenKey> keys = new ArrayList<>(1);
+            for (int i = in.getInt(); i > 0; i--) {
+                keys.add(new WrittenKey(readFamily(in), in.getLong(), read(in)));
             }
             List<KeyRange> ranges = new ArrayList<>();
-            for (int i = in.readInt(); i > 0; i--) {
-                String family = in.readUTF();
+            for (int i = in.getInt(); i > 0; i--) {
+                String family = readFamily(in);
                 Bytes begin = read(in);
-                boolean ends = in.readBoolean();
+                boolean ends = in.get() != 0;
                 Bytes end = read(in);
                 ranges.add(new KeyRange(family, begin, ends ? Optional.of(end) : Optional.empty()));
             }
             return new HistoryRecord(keys, ranges, imageBytes);
-        } catch (IOException e) {
-            throw new UncheckedIOException("a record of the history is damaged", e);
+        } catch (BufferUnderflowException e) {
+            throw new UncheckedIOException(
+                    "a record of the history is damaged", new IOException(e));
         }
     }
 
-    private static Bytes read(DataInputStream in) throws IOException {
-        byte[] bytes = new byte[in.readInt()];
-        in.readFully(bytes);
+    private static String readFamily(ByteBuffer in) {
+        byte[] name = new byte[Short.toUnsignedInt(in.getShort())];
+        in.get(name);
+        return new String(name, StandardCharsets.US_ASCII);
+    }
+
+    private static Bytes read(ByteBuffer in) {
+        byte[] bytes = new byte[in.getInt()];
+        in.get(bytes);
         return Bytes.wrap(bytes);
     }
 }

@@ -17,6 +17,9 @@ final class Layout {
     /** The hidden column family. */
     static final String FAMILY = ColumnFamilies.HIDDEN_PREFIX + "state";
 
+    /** The smallest key: a reader of all records needs it before the history. */
+    static final Bytes PACKED_META = Bytes.utf8("a");
+
     static final Bytes META = Bytes.utf8("m");
     static final Bytes FAMILIES = Bytes.utf8("f");
     static final Bytes HISTORY = Bytes.utf8("h");
@@ -40,6 +43,11 @@ final class Layout {
         byte[] key = new byte[1 + Long.BYTES];
         ByteBuffer.wrap(key).put(HISTORY.get(0)).putLong(version);
         return Bytes.wrap(key);
+    }
+
+    /** The version in a key of the history. */
+    static long versionOf(Bytes historyKey) {
+        return number(historyKey, HISTORY.size());
     }
 
     static Bytes session(long id) {

@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 final class PastReader {
 
     private final KvView view;
+    private final HistoryIndex index;
+    private final PackedMeta meta;
     private final String family;
     private final long version;
     private final long incarnation;
@@ -30,8 +32,10 @@ final class PastReader {
      *
      * @throws KvException if the version may not be read, or the column family did not exist then
      */
-    PastReader(KvView view, String family, long version) {
+    PastReader(KvView view, HistoryIndex index, String family, long version) {
         this.view = view;
+        this.index = index;
+        this.meta = StateRecords.packedMeta(view);
         this.family = family;
         this.version = version;
         requireReadable();
@@ -42,7 +46,7 @@ final class PastReader {
         if (version > view.position()) {
             throw new KvException(new KvError.VersionAhead(version, view.position()));
         }
-        long oldest = StateRecords.meta(view).oldest();
+        long oldest = meta.meta().oldest();
         if (version < oldest) {
             throw new KvException(new KvError.VersionTooOld(version, oldest));
         }
@@ -72,6 +76,20 @@ final class PastReader {
 
     /** The first before-image of a key above a version. */
     private Optional<KvEntry> image(Bytes key, long after) {
+        Optional<KvEntry> single = singleImage(key, after);
+        if (meta.newestPacked() <= after) {
+            return single;
+        }
+        return index.images()
+                .first(view, meta, incarnation, key, after)
+                .filter(
+                        packed ->
+                                single.isEmpty() || packed.key().compareTo(single.get().key()) < 0)
+                .or(() -> single);
+    }
+
+    /** The same among those that are records of their own. */
+    private Optional<KvEntry> singleImage(Bytes key, long after) {
         if (!StateRecords.exist(view)) {
             return Optional.empty();
         }
@@ -82,19 +100,15 @@ final class PastReader {
                         Optional.of(Layout.before(incarnation, key, Long.MAX_VALUE))));
     }
 
-    /**
-     * A part of the column family.
-     *
-     * @param known the written keys that other readers of the same store have found
-     */
-    RangeResult range(RangeQuery query, WrittenKeys known) {
+    /** A part of the column family. */
+    RangeResult range(RangeQuery query) {
         if (!StateRecords.exist(view) || query.range().isEmpty()) {
             return new RangeResult(List.of(), false);
         }
         RangePage page = new RangePage(query);
         KvCursor present = view.cursor(query.range());
         start(present, query);
-        Changed changed = new Changed(query, known);
+        Changed changed = new Changed(query);
         boolean fits = true;
         while (fits) {
             @Nullable Bytes now = inside(present, query);
@@ -123,18 +137,19 @@ final class PastReader {
         private static final int PART_KEYS_MAX = 256;
 
         private final RangeQuery query;
-        private final WrittenKeys known;
+
         private List<Bytes> part;
         private int at;
 
-        Changed(RangeQuery query, WrittenKeys known) {
+        Changed(RangeQuery query) {
             this.query = query;
-            this.known = known;
+
             this.part = read(query.range());
         }
 
         private List<Bytes> read(KeyRange rest) {
-            return known.above(version, view, incarnation, rest, query.reverse(), PART_KEYS_MAX);
+            return index.keys()
+                    .above(version, view, incarnation, rest, query.reverse(), PART_KEYS_MAX);
         }
 
         @Nullable Bytes key() {

@@ -29,9 +29,26 @@ final class StateRecords {
     }
 
     static Meta meta(KvView view) {
-        return exist(view)
-                ? view.get(Layout.FAMILY, Layout.META).map(Meta::decode).orElse(Meta.NEW)
-                : Meta.NEW;
+        return packedMeta(view).meta();
+    }
+
+    static PackedMeta packedMeta(KvView view) {
+        return record(view, Layout.PACKED_META)
+                .map(PackedMeta::decode)
+                .orElseGet(() -> PackedMeta.withoutPacks(plainMeta(view)));
+    }
+
+    private static Meta plainMeta(KvView view) {
+        return record(view, Layout.META).map(Meta::decode).orElse(Meta.NEW);
+    }
+
+    /** Whether the state has the format that permits packs. */
+    static boolean permitsPacks(KvView view) {
+        return record(view, Layout.PACKED_META).isPresent();
+    }
+
+    private static Optional<Bytes> record(KvView view, Bytes key) {
+        return exist(view) ? view.get(Layout.FAMILY, key) : Optional.empty();
     }
 
     /** The version that created a column family, if it exists. */
@@ -39,9 +56,7 @@ final class StateRecords {
         if (name.equals(KvStore.DEFAULT_COLUMN_FAMILY)) {
             return Optional.of(0L);
         }
-        return exist(view)
-                ? view.get(Layout.FAMILY, Layout.family(name)).map(made -> Layout.number(made, 0))
-                : Optional.empty();
+        return record(view, Layout.family(name)).map(made -> Layout.number(made, 0));
     }
 
     /** The column families that clients see, with the versions that created them. */

@@ -78,9 +78,9 @@ final class Transactions {
 
         private KvOutcome set(String family, Bytes key, Optional<Bytes> value) {
             WrittenKey written = written(family, key);
-            long imageBytes = replace(version, written, value, changes);
-            history.add(
-                    version, new HistoryRecord(List.of(written), List.of(), imageBytes), changes);
+            Bytes image = replace(written, value, changes);
+            HistoryRecord record = new HistoryRecord(List.of(written), List.of(), image.size());
+            history.add(version, record, List.of(image), changes);
             return new KvOutcome.Done(version);
         }
 
@@ -104,7 +104,7 @@ final class Transactions {
 
         private KvOutcome familyWritten(String name) {
             List<KeyRange> all = List.of(KeyRange.all(name));
-            history.add(version, new HistoryRecord(List.of(), all, 0), changes);
+            history.add(version, new HistoryRecord(List.of(), all, 0), List.of(), changes);
             return new KvOutcome.Done(version);
         }
     }
@@ -115,13 +115,16 @@ final class Transactions {
             List<KeyRange> writeConflicts,
             Changes changes) {
         List<WrittenKey> keys = new ArrayList<>(values.size());
+        List<Bytes> images = new ArrayList<>(values.size());
         long imageBytes = 0;
         for (Map.Entry<Place, Optional<Bytes>> entry : values.entrySet()) {
             WrittenKey written = written(entry.getKey().columnFamily(), entry.getKey().key());
             keys.add(written);
-            imageBytes += replace(version, written, entry.getValue(), changes);
+            Bytes image = replace(written, entry.getValue(), changes);
+            images.add(image);
+            imageBytes += image.size();
         }
-        history.add(version, new HistoryRecord(keys, writeConflicts, imageBytes), changes);
+        history.add(version, new HistoryRecord(keys, writeConflicts, imageBytes), images, changes);
         return new KvOutcome.Done(version);
     }
 
@@ -129,16 +132,14 @@ final class Transactions {
         return new WrittenKey(family, Objects.requireNonNull(families.get(family)), key);
     }
 
-    /** Sets or removes a key, and returns the size of its before-image: 0 if nothing changes. */
-    private static int replace(
-            long version, WrittenKey key, Optional<Bytes> value, Changes changes) {
+    /** Sets or removes a key, and returns its before-image: no bytes if nothing changes. */
+    private static Bytes replace(WrittenKey key, Optional<Bytes> value, Changes changes) {
         Bytes image = changes.image(key.columnFamily(), key.key());
         if (Layout.valueOf(image).equals(value)) {
-            return 0;
+            return Bytes.EMPTY;
         }
-        changes.put(Layout.before(key.incarnation(), key.key(), version), image);
         changes.write(key.columnFamily(), key.key(), value);
-        return image.size();
+        return image;
     }
 
     /** Commits a transaction as a whole, or not at all. */

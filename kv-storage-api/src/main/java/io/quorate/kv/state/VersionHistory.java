@@ -1,8 +1,11 @@
 package io.quorate.kv.state;
 
+import io.quorate.api.Bytes;
 import io.quorate.kv.KeyRange;
+import io.quorate.kv.KvView;
 import io.quorate.kv.state.HistoryRecord.WrittenKey;
 import java.util.ArrayDeque;
+import java.util.List;
 
 /**
  * The writes above the oldest readable version. They decide about conflicts, and show which old
@@ -15,6 +18,7 @@ final class VersionHistory {
     private record Kept(long version, HistoryRecord record) {}
 
     private final KeptWindow window;
+    private final HistoryWriter writer;
     private final ConflictIndex conflicts = new ConflictIndex();
 
     /** Records above {@link #oldest}, in order. */
@@ -28,7 +32,8 @@ final class VersionHistory {
     private long keptWeight;
     private long oldest;
 
-    VersionHistory(KeptWindow window) {
+    VersionHistory(KeptWindow window, HistoryWriter writer) {
+        this.writer = writer;
         this.window = window;
     }
 
@@ -54,17 +59,17 @@ final class VersionHistory {
         return conflicts;
     }
 
-    /** Starts again with an empty history and the oldest readable version of a store. */
-    void reset(long newOldest) {
+    /** Starts again with the history of a store. */
+    void load(KvView view) {
         kept.clear();
         expired.clear();
         conflicts.clear();
         keptWeight = 0;
-        oldest = newOldest;
+        oldest = StateRecords.meta(view).oldest();
+        writer.load(view, this::load);
     }
 
-    /** Adds a record from the store. Called in the order of the versions. */
-    void load(long version, HistoryRecord record) {
+    private void load(HistoryRecord record, long version) {
         if (version > oldest) {
             keep(version, record);
         } else {
@@ -83,9 +88,9 @@ final class VersionHistory {
         keptWeight += record.weight();
     }
 
-    /** Adds the writes of {@code version}, the newest one. */
-    void add(long version, HistoryRecord record, Changes changes) {
-        changes.putReadable(Layout.history(version), record.encode());
+    /** Adds the writes of the newest version, with images as for {@link HistoryWriter#add}. */
+    void add(long version, HistoryRecord record, List<Bytes> images, Changes changes) {
+        writer.add(version, record, images, changes);
         keep(version, record);
     }
 
@@ -93,8 +98,7 @@ final class VersionHistory {
     void advance(long version, Changes changes) {
         int collected = 0;
         while (collected < VersionedStore.DELETED_PER_COMMAND && !expired.isEmpty()) {
-            long next = expired.removeFirst();
-            delete(next, stored(next, changes), changes);
+            writer.delete(expired.removeFirst(), null, changes);
             collected++;
         }
         oldest = Math.max(oldest, version - window.versionsMax());
@@ -103,7 +107,7 @@ final class VersionHistory {
             Kept first = kept.removeFirst();
             expire(first);
             if (collected < VersionedStore.DELETED_PER_COMMAND) {
-                delete(first.version(), first.record(), changes);
+                writer.delete(first.version(), first.record(), changes);
                 collected++;
             } else {
                 expired.add(first.version());
@@ -122,20 +126,8 @@ final class VersionHistory {
         }
     }
 
-    private static HistoryRecord stored(long version, Changes changes) {
-        return HistoryRecord.decode(
-                changes.get(Layout.FAMILY, Layout.history(version))
-                        .orElseThrow(
-                                () ->
-                                        new IllegalStateException(
-                                                "the store lacks the history of version "
-                                                        + version)));
-    }
-
-    private static void delete(long version, HistoryRecord record, Changes changes) {
-        for (WrittenKey written : record.keys()) {
-            changes.delete(Layout.before(written.incarnation(), written.key(), version));
-        }
-        changes.delete(Layout.history(version));
+    /** Ends a batch of commands, at the group's time. */
+    void finish(long nowMillis, Changes changes) {
+        writer.finish(new Meta(oldest, nowMillis), changes);
     }
 }

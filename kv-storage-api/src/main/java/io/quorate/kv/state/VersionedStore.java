@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
 
 /**
  * A {@link KvStore} with versions, transactions and sessions. A command's version is its position.
@@ -56,8 +57,7 @@ public final class VersionedStore {
     private volatile KvStatistics stats;
     private volatile int outdated;
 
-    /** The written keys that readers of ranges at old versions share. */
-    private volatile WrittenKeys writtenKeys = new WrittenKeys();
+    private volatile HistoryIndex index = new HistoryIndex();
 
     /** Whether the state may be replaced at any moment. */
     private volatile boolean restoring;
@@ -83,7 +83,7 @@ public final class VersionedStore {
     /** The same with another window, which has to be the same on every replica, always. */
     public VersionedStore(KvStore store, KeptWindow window) {
         this.store = store;
-        this.history = new VersionHistory(window);
+        this.history = new VersionHistory(window, new HistoryWriter(store.packsHistory()));
         this.transactions = new Transactions(history);
         load();
         this.stats = statsOfNow();
@@ -96,21 +96,18 @@ public final class VersionedStore {
                     transactions.reset(StateRecords.families(view));
                     StateRecords.requireOurs(view, StateRecords.families(view));
                     established = StateRecords.exist(view);
-                    history.reset(meta.oldest());
+                    history.load(view);
                     recent.clear();
                     sessions.reset(meta.nowMillis());
                     if (established) {
-                        loadRecords(view);
+                        loadSessions(view);
                     }
                     return meta;
                 });
     }
 
-    private void loadRecords(KvView view) {
-        StateRecords.forEach(
-                view,
-                Layout.HISTORY,
-                (key, value) -> history.load(Layout.number(key, 0), HistoryRecord.decode(value)));
+    private void loadSessions(KvView view) {
+
         StateRecords.forEach(
                 view, Layout.SESSIONS, (key, value) -> sessions.load(Layout.number(key, 0), value));
         StateRecords.forEach(
@@ -148,7 +145,7 @@ public final class VersionedStore {
             establish(changes);
             outcomes.add(apply(command.position(), command.command(), changes));
         }
-        changes.put(Layout.META, new Meta(history.oldest(), sessions.nowMillis()).encode());
+        history.finish(sessions.nowMillis(), changes);
         store(changes);
         whole = true;
         stats = statsOfNow();
@@ -313,7 +310,8 @@ public final class VersionedStore {
      */
     public Optional<Bytes> get(String columnFamily, Bytes key, long version) {
         requireVisible(columnFamily);
-        return store.read(view -> new PastReader(view, columnFamily, version).get(key));
+        return readPast(
+                (view, known) -> new PastReader(view, known, columnFamily, version).get(key));
     }
 
     /**
@@ -334,11 +332,9 @@ public final class VersionedStore {
      */
     public RangeResult range(RangeQuery query, long version) {
         requireVisible(query.columnFamily());
-        WrittenKeys known = writtenKeys;
-        return store.read(
-                view ->
-                        new PastReader(view, query.columnFamily(), version)
-                                .range(query, isOf(known) ? known : new WrittenKeys()));
+        return readPast(
+                (view, known) ->
+                        new PastReader(view, known, query.columnFamily(), version).range(query));
     }
 
     /**
@@ -350,12 +346,13 @@ public final class VersionedStore {
         return store.hold().map(state -> new HeldRanges(state, version, readers));
     }
 
-    /**
-     * Whether the keys belong to the present state, and no other state was restored since. Call
-     * this with a view open.
-     */
-    private boolean isOf(WrittenKeys known) {
-        return !restoring && known == writtenKeys;
+    /** Runs a query with the shared index, or with its own if the state is replaced meanwhile. */
+    private <T> T readPast(BiFunction<KvView, HistoryIndex, T> query) {
+        HistoryIndex known = index;
+        return store.read(
+                view ->
+                        query.apply(
+                                view, !restoring && known == index ? known : new HistoryIndex()));
     }
 
     /**
@@ -368,7 +365,7 @@ public final class VersionedStore {
      */
     public ChangePage changes(ChangeQuery query) {
         requireVisible(query.columnFamily());
-        return store.read(view -> new ChangeReader(view, query).read());
+        return readPast((view, known) -> new ChangeReader(view, known, query).read());
     }
 
     /**
@@ -414,7 +411,7 @@ public final class VersionedStore {
         try {
             store.restore(position, in);
         } finally {
-            writtenKeys = new WrittenKeys();
+            index = new HistoryIndex();
             restoring = false;
         }
         whole = false;

@@ -2,7 +2,6 @@ package io.quorate.kv.state;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.KeyRange;
-import io.quorate.kv.KvCursor;
 import io.quorate.kv.KvView;
 import io.quorate.kv.state.HistoryRecord.WrittenKey;
 import java.util.ArrayList;
@@ -10,7 +9,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -30,9 +28,6 @@ final class WrittenKeys {
 
     /** How many keys are read at least before some are forgotten. */
     private static final long FORGOTTEN_MIN = 10_000;
-
-    /** Behind all versions. */
-    private static final Bytes END = Layout.history(Long.MAX_VALUE);
 
     /** By the version that created the column family. */
     private final Map<Long, TreeMap<Bytes, Long>> families = new HashMap<>();
@@ -95,11 +90,11 @@ final class WrittenKeys {
         }
         forgetUpTo(oldest);
         if (version < after) {
-            read(view, version, Layout.history(after + 1));
+            read(view, version, after);
             after = version;
         }
         // The view may contain more versions than its position says.
-        long last = read(view, through, END);
+        long last = read(view, through, Long.MAX_VALUE);
         through = Math.max(last, Math.max(through, view.position()));
     }
 
@@ -122,19 +117,15 @@ final class WrittenKeys {
     /**
      * Adds the keys that were written above a version.
      *
-     * @param end the first record that is not read
+     * @param upTo the last version to read
      * @return the last version that was read, or {@code from}
      */
-    private long read(KvView view, long from, Bytes end) {
-        KeyRange records = new KeyRange(Layout.FAMILY, Layout.history(from + 1), Optional.of(end));
-        KvCursor cursor = view.cursor(records);
-        boolean there = cursor.seek(records.begin());
+    private long read(KvView view, long from, long upTo) {
+        HistoryCursor history = new HistoryCursor(view, from);
         long version = from;
-        while (there && cursor.key().compareTo(end) < 0) {
-            version = Layout.number(cursor.key(), Layout.HISTORY.size());
-            add(HistoryRecord.decode(cursor.value()).keys(), version);
-            cursor.next();
-            there = cursor.isValid();
+        while (history.next() && history.version() <= upTo) {
+            version = history.version();
+            add(history.record().keys(), version);
         }
         return version;
     }

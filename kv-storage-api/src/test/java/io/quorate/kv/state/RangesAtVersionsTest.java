@@ -25,7 +25,8 @@ class RangesAtVersionsTest {
     private static final int KEYS = 900;
 
     private final Random random = new Random(1);
-    private final VersionedStore store = new VersionedStore(MemoryStores.open());
+    private final VersionedStore store =
+            new VersionedStore(MemoryStores.packing(MemoryStores.open()));
     private final TreeMap<Bytes, Bytes> present = new TreeMap<>();
     private final TreeMap<Long, TreeMap<Bytes, Bytes>> past = new TreeMap<>();
 

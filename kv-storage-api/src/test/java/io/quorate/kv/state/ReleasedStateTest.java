@@ -3,17 +3,15 @@ package io.quorate.kv.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.StateSnapshot;
 import io.quorate.kv.KvOperationCodec;
 import io.quorate.kv.KvOutcome;
 import io.quorate.kv.KvStore;
 import io.quorate.kv.PositionedCommand;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.List;
+import java.util.function.Supplier;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -39,14 +37,17 @@ class ReleasedStateTest {
     })
     void outcomesAndStatesAreThoseOfTheReleasedVersion(long seed, String expected)
             throws IOException {
-        assertThat(chain(seed)).isEqualTo(expected);
+        assertThat(chain(seed, MemoryStores::open)).isEqualTo(expected);
+        assertThat(chain(seed, () -> MemoryStores.packing(MemoryStores.open())))
+                .as("with packs")
+                .isEqualTo(expected);
     }
 
     /** A hash of all outcomes and of the state after each batch. */
-    static String chain(long seed) throws IOException {
+    static String chain(long seed, Supplier<KvStore> stores) throws IOException {
         MessageDigest hash = sha256();
         RandomCommands random = new RandomCommands(seed);
-        KvStore store = MemoryStores.open();
+        KvStore store = stores.get();
         VersionedStore versions = new VersionedStore(store, WINDOW);
         for (int i = 0; i < BATCHES; i++) {
             List<PositionedCommand> commands = random.next(i % 10 == 0 ? 60 : 8);
@@ -57,7 +58,7 @@ class ReleasedStateTest {
             if (random.once(20)) {
                 versions = new VersionedStore(store, WINDOW);
             } else if (random.once(20)) {
-                store = copyOf(versions);
+                store = copyOf(store, stores.get());
                 versions = new VersionedStore(store, WINDOW);
             }
         }
@@ -65,15 +66,10 @@ class ReleasedStateTest {
     }
 
     /** A store that was restored from a snapshot, over another state. */
-    private static KvStore copyOf(VersionedStore versions) throws IOException {
-        ByteArrayOutputStream written = new ByteArrayOutputStream();
-        try (StateSnapshot snapshot = versions.snapshot()) {
-            snapshot.writeTo(written);
-        }
-        KvStore store = MemoryStores.open();
+    private static KvStore copyOf(KvStore source, KvStore store) throws IOException {
         VersionedStore copy = new VersionedStore(store, WINDOW);
         copy.apply(new RandomCommands(0).next(50));
-        copy.restore(versions.appliedPosition(), new ByteArrayInputStream(written.toByteArray()));
+        copy.restore(source.appliedPosition(), MemoryStores.snapshotOf(source));
         return store;
     }
 

@@ -20,18 +20,18 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Readers with views of different age, which share what they know about written keys. */
-class WrittenKeysTest {
+/** Readers with views of different age, which share what they know about the history. */
+class HistoryIndexTest {
 
     private static final String MAIN = KvStore.DEFAULT_COLUMN_FAMILY;
     private static final RangeQuery ALL =
             new RangeQuery(MAIN, Bytes.EMPTY, Optional.empty(), 1_000, false, false);
 
-    private final WrittenKeys shared = new WrittenKeys();
+    private final HistoryIndex shared = new HistoryIndex();
 
     /** A state at some version. All of them are made by the same commands. */
     private static final class State {
-        private final KvStore store = MemoryStores.open();
+        private final KvStore store = MemoryStores.packing(MemoryStores.open());
         private final VersionedStore versioned;
 
         State(KeptWindow window) {
@@ -64,17 +64,17 @@ class WrittenKeysTest {
         }
 
         /** Reads with a view that tells a position below what it contains. */
-        RangeResult read(long version, long position, WrittenKeys known) {
+        RangeResult read(long version, long position, HistoryIndex known) {
             return store.read(
                     view ->
-                            new PastReader(new Late(view, position), MAIN, version)
-                                    .range(ALL, known));
+                            new PastReader(new Late(view, position), known, MAIN, version)
+                                    .range(ALL));
         }
 
-        void requireRight(long version, long position, WrittenKeys known) {
+        void requireRight(long version, long position, HistoryIndex known) {
             assertThat(read(version, position, known))
                     .as("version %s of %s, told %s", version, store.appliedPosition(), position)
-                    .isEqualTo(read(version, store.appliedPosition(), new WrittenKeys()));
+                    .isEqualTo(read(version, store.appliedPosition(), new HistoryIndex()));
         }
     }
 
@@ -97,7 +97,7 @@ class WrittenKeysTest {
 
     @Test
     void whatAViewContainsAboveItsPositionCountsAsWritten() {
-        RangeResult then = State.at(100).read(100, 100, new WrittenKeys());
+        RangeResult then = State.at(100).read(100, 100, new HistoryIndex());
         State later = State.at(101);
         assertThat(later.read(100, 100, shared)).isEqualTo(then);
         assertThat(later.read(100, 101, shared)).isEqualTo(then);
@@ -166,6 +166,8 @@ class WrittenKeysTest {
 
     private List<Bytes> above(State state, long version) {
         return state.store.read(
-                view -> shared.above(version, view, 0, KeyRange.all(MAIN), false, 1_000_000));
+                view ->
+                        shared.keys()
+                                .above(version, view, 0, KeyRange.all(MAIN), false, 1_000_000));
     }
 }

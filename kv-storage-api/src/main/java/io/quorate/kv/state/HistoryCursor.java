@@ -1,0 +1,70 @@
+package io.quorate.kv.state;
+
+import io.quorate.api.Bytes;
+import io.quorate.kv.KeyRange;
+import io.quorate.kv.KvCursor;
+import io.quorate.kv.KvView;
+import java.util.List;
+import java.util.Optional;
+
+/** Moves over the stored versions above a given one, whether they are in packs or not. */
+final class HistoryCursor {
+
+    private static final Bytes END = Layout.history(Long.MAX_VALUE);
+
+    private final KvCursor records;
+    private final long after;
+
+    /** The versions of the current record of the store. */
+    private List<HistoryPack.Version> versions = List.of();
+
+    private int at;
+    private boolean packed;
+
+    /** Stands before the first version above {@code after}, which is not a deleted one. */
+    HistoryCursor(KvView view, long after) {
+        Bytes first = Layout.history(after + 1);
+        this.after = after;
+        this.records = view.cursor(new KeyRange(Layout.FAMILY, first, Optional.of(END)));
+        records.seek(first);
+    }
+
+    /** Goes to the next version, and returns whether there is one. */
+    boolean next() {
+        return ++at < versions.size() || (records.isValid() && read(records.key()));
+    }
+
+    private boolean read(Bytes key) {
+        if (key.compareTo(END) >= 0) {
+            return false;
+        }
+        Bytes stored = records.value();
+        packed = HistoryPack.isPack(stored);
+        versions =
+                packed
+                        ? HistoryPack.decode(stored, after)
+                        : List.of(
+                                new HistoryPack.Version(Layout.versionOf(key), stored, List.of()));
+        at = 0;
+        records.next();
+        return true;
+    }
+
+    long version() {
+        return versions.get(at).number();
+    }
+
+    HistoryRecord record() {
+        return HistoryRecord.decode(versions.get(at).record());
+    }
+
+    /** The version as its pack has it; empty if it has records of its own. */
+    Optional<HistoryPack.Version> packed() {
+        return packed ? Optional.of(versions.get(at)) : Optional.empty();
+    }
+
+    /** The last version that is stored together with this one. */
+    long lastInRecord() {
+        return versions.get(versions.size() - 1).number();
+    }
+}

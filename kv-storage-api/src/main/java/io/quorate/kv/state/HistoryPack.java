@@ -1,0 +1,91 @@
+package io.quorate.kv.state;
+
+import io.quorate.api.Bytes;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiConsumer;
+
+/**
+ * The history records of successive versions with their before-images, as one record of the store.
+ * It is stored under the history key of its last version.
+ *
+ * <p>Format: the byte FF, with which no single history record begins. Then for each version its
+ * number, its history record, the number of its keys, and a before-image for each key. Records and
+ * before-images follow their lengths.
+ */
+final class HistoryPack {
+
+    private static final byte MARK = (byte) 0xFF;
+
+    /**
+     * One version in a pack.
+     *
+     * @param record its encoded {@link HistoryRecord}
+     * @param images one for each key of the record; without bytes if the key has kept its value
+     */
+    record Version(long number, Bytes record, List<Bytes> images) {
+
+        int size() {
+            int size = Long.BYTES + 2 * Integer.BYTES + record.size();
+            for (Bytes image : images) {
+                size += Integer.BYTES + image.size();
+            }
+            return size;
+        }
+
+        /** Passes on each before-image, under the key that it has as a record of its own. */
+        void forEachImage(BiConsumer<Bytes, Bytes> visitor) {
+            HistoryRecord.decode(record).forEachImage(number, images, visitor);
+        }
+    }
+
+    private HistoryPack() {}
+
+    /** Whether the value under a history key is a pack. */
+    static boolean isPack(Bytes stored) {
+        return stored.get(0) == MARK;
+    }
+
+    static Bytes encode(List<Version> versions) {
+        int size = 1;
+        for (Version version : versions) {
+            size += version.size();
+        }
+        byte[] bytes = new byte[size];
+        ByteBuffer out = ByteBuffer.wrap(bytes).put(MARK);
+        for (Version version : versions) {
+            HistoryRecord.write(out.putLong(version.number()), version.record());
+            out.putInt(version.images().size());
+            for (Bytes image : version.images()) {
+                HistoryRecord.write(out, image);
+            }
+        }
+        return Bytes.wrap(bytes);
+    }
+
+    /** The versions of a pack that are above {@code after}. They share the pack's memory. */
+    static List<Version> decode(Bytes pack, long after) {
+        List<Version> versions = new ArrayList<>();
+        ByteBuffer in = pack.asByteBuffer().position(1);
+        while (in.hasRemaining()) {
+            long number = in.getLong();
+            Bytes record = slice(pack, in);
+            List<Bytes> images = new ArrayList<>(1);
+            for (int i = in.getInt(); i > 0; i--) {
+                images.add(slice(pack, in));
+            }
+            if (number > after) {
+                versions.add(new Version(number, record, images));
+            }
+        }
+        return versions;
+    }
+
+    private static Bytes slice(Bytes pack, ByteBuffer in) {
+        int size = in.getInt();
+        int begin = in.position();
+        in.position(begin + size);
+        return pack.slice(begin, begin + size);
+    }
+}

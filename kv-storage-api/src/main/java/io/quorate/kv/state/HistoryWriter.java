@@ -1,0 +1,159 @@
+package io.quorate.kv.state;
+
+import io.quorate.api.Bytes;
+import io.quorate.kv.KvView;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.ObjLongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes history records and before-images to the store, and deletes them again. If the store
+ * permits it, the small versions of a batch share a {@link HistoryPack}.
+ *
+ * <p>Invariant: versions are added and deleted in their order, and a pack has all versions between
+ * its first and its last one. Packs depend on batches, so they differ between replicas; {@link
+ * UnpackedContents} does not.
+ */
+final class HistoryWriter {
+
+    /** The weight at which a pack is full. A heavier version gets records of its own. */
+    private static final long PACK_WEIGHT = 32 << 10;
+
+    /** The weight of all packs. It bounds the memory in which their before-images are sorted. */
+    private static final long TOTAL_WEIGHT_MAX = 32 << 20;
+
+    private record Pack(long first, long last, long weight) {}
+
+    private final boolean storePacks;
+
+    /** The packs in the store, in order. */
+    private final ArrayDeque<Pack> packs = new ArrayDeque<>();
+
+    /** The versions of the next pack. */
+    private final List<HistoryPack.Version> open = new ArrayList<>();
+
+    private long openWeight;
+    private long totalWeight;
+    private long deleted;
+    private long newestPacked;
+
+    /** Whether the state has the format that permits packs. */
+    private boolean marked;
+
+    HistoryWriter(boolean storePacks) {
+        this.storePacks = storePacks;
+    }
+
+    /** Starts again with the state of a store, and passes on its history records in order. */
+    void load(KvView view, ObjLongConsumer<HistoryRecord> records) {
+        PackedMeta meta = StateRecords.packedMeta(view);
+        marked = StateRecords.permitsPacks(view);
+        deleted = meta.deleted();
+        newestPacked = meta.newestPacked();
+        packs.clear();
+        totalWeight = 0;
+        if (!StateRecords.exist(view)) {
+            return;
+        }
+        HistoryCursor stored = new HistoryCursor(view, deleted);
+        while (stored.next()) {
+            HistoryRecord record = stored.record();
+            records.accept(record, stored.version());
+            stored.packed().ifPresent(version -> addToOpenPack(version, record.weight()));
+            if (!open.isEmpty() && stored.version() == stored.lastInRecord()) {
+                closePack();
+            }
+        }
+    }
+
+    /**
+     * Stores the newest version.
+     *
+     * @param images one for each key of the record; without bytes if the key has kept its value
+     */
+    void add(long version, HistoryRecord record, List<Bytes> images, Changes changes) {
+        long weight = record.weight();
+        if (storePacks && weight <= PACK_WEIGHT && totalWeight + weight <= TOTAL_WEIGHT_MAX) {
+            addToOpenPack(new HistoryPack.Version(version, record.encode(), images), weight);
+            if (openWeight >= PACK_WEIGHT) {
+                writePack(changes);
+            }
+        } else {
+            writePack(changes);
+            record.forEachImage(version, images, changes::put);
+            changes.putReadable(Layout.history(version), record.encode());
+        }
+    }
+
+    private void addToOpenPack(HistoryPack.Version version, long weight) {
+        open.add(version);
+        openWeight += weight;
+        totalWeight += weight;
+        newestPacked = version.number();
+    }
+
+    private void writePack(Changes changes) {
+        if (!open.isEmpty()) {
+            changes.put(Layout.history(newestPacked), HistoryPack.encode(open));
+            closePack();
+        }
+    }
+
+    private void closePack() {
+        packs.add(new Pack(open.get(0).number(), newestPacked, openWeight));
+        open.clear();
+        openWeight = 0;
+    }
+
+    /**
+     * Deletes the oldest stored version.
+     *
+     * @param record its record; null if that has to be read from the store
+     */
+    void delete(long version, @Nullable HistoryRecord record, Changes changes) {
+        deleted = version;
+        if (!open.isEmpty() && open.get(0).number() == version) {
+            writePack(changes);
+        }
+        Pack oldest = packs.peekFirst();
+        if (oldest == null || version < oldest.first()) {
+            deleteRecords(version, record == null ? read(version, changes) : record, changes);
+        } else if (version == oldest.last()) {
+            totalWeight -= packs.removeFirst().weight();
+            changes.delete(Layout.history(version));
+        }
+    }
+
+    private static HistoryRecord read(long version, Changes changes) {
+        return HistoryRecord.decode(
+                changes.get(Layout.FAMILY, Layout.history(version))
+                        .orElseThrow(
+                                () ->
+                                        new IllegalStateException(
+                                                "the store lacks the history of version "
+                                                        + version)));
+    }
+
+    private static void deleteRecords(long version, HistoryRecord record, Changes changes) {
+        for (HistoryRecord.WrittenKey written : record.keys()) {
+            changes.delete(Layout.before(written.incarnation(), written.key(), version));
+        }
+        changes.delete(Layout.history(version));
+    }
+
+    /** Ends a batch: stores its last pack and the figures of the state. */
+    void finish(Meta meta, Changes changes) {
+        writePack(changes);
+        if (!marked && newestPacked > 0) {
+            marked = true;
+            changes.put(Layout.META, PackedMeta.FORMAT);
+        }
+        if (marked) {
+            changes.put(Layout.PACKED_META, new PackedMeta(meta, deleted, newestPacked).encode());
+        } else {
+            changes.put(Layout.META, meta.encode());
+        }
+    }
+}
