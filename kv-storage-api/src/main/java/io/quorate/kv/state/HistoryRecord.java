@@ -111,7 +111,11 @@ record HistoryRecord(List<WrittenKey> keys, List<KeyRange> ranges, long imageByt
 
     /** Reads the bytes of {@link #encode} from a store that is trusted. */
     static HistoryRecord decode(Bytes record) {
-        ByteBuffer in = record.asByteBuffer();
+        return decode(record.asByteBuffer());
+    }
+
+    /** Reads the record at the position of a buffer, and moves behind it. */
+    static HistoryRecord decode(ByteBuffer in) {
         try {
             long imageBytes = in.getLong();
             List<WrittenKey> keys = new ArrayList<>(1);

@@ -1,6 +1,5 @@
 package io.quorate.kv.state;
 
-import io.quorate.api.Bytes;
 import io.quorate.kv.KvView;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -68,22 +67,18 @@ final class HistoryWriter {
         }
     }
 
-    /**
-     * Stores the newest version.
-     *
-     * @param images one for each key of the record; without bytes if the key has kept its value
-     */
-    void add(long version, HistoryRecord record, List<Bytes> images, Changes changes) {
+    /** Stores the newest version, whose record is also given decoded. */
+    void add(HistoryPack.Version version, HistoryRecord record, Changes changes) {
         long weight = record.weight();
         if (storePacks && weight <= PACK_WEIGHT && totalWeight + weight <= TOTAL_WEIGHT_MAX) {
-            addToOpenPack(new HistoryPack.Version(version, record.encode(), images), weight);
+            addToOpenPack(version, weight);
             if (openWeight >= PACK_WEIGHT) {
                 writePack(changes);
             }
         } else {
             writePack(changes);
-            record.forEachImage(version, images, changes::put);
-            changes.putReadable(Layout.history(version), record.encode());
+            record.forEachImage(version.number(), version.images(), changes::put);
+            changes.putReadable(Layout.history(version.number()), version.record());
         }
     }
 

@@ -50,8 +50,9 @@ final class RecentValues {
             return;
         }
         Bytes image = Layout.image(value);
-        young.computeIfAbsent(family, name -> new HashMap<>()).put(key, image);
-        youngBytes += OVERHEAD_BYTES + key.size() + image.size();
+        Bytes replaced = young.computeIfAbsent(family, name -> new HashMap<>()).put(key, image);
+        youngBytes +=
+                image.size() + (replaced == null ? OVERHEAD_BYTES + key.size() : -replaced.size());
         if (youngBytes > GENERATION_BYTES_MAX) {
             old = young;
             young = new HashMap<>();

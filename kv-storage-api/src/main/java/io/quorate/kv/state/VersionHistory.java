@@ -15,14 +15,12 @@ import java.util.List;
  */
 final class VersionHistory {
 
-    private record Kept(long version, HistoryRecord record) {}
-
     private final KeptWindow window;
     private final HistoryWriter writer;
     private final ConflictIndex conflicts = new ConflictIndex();
 
     /** Records above {@link #oldest}, in order. */
-    private final ArrayDeque<Kept> kept = new ArrayDeque<>();
+    private final HistoryQueue kept = new HistoryQueue();
 
     /**
      * Versions of records at or below {@link #oldest}, in order. Their records are in the store.
@@ -71,27 +69,28 @@ final class VersionHistory {
 
     private void load(HistoryRecord record, long version) {
         if (version > oldest) {
-            keep(version, record);
+            keep(version, record, record.encode());
         } else {
             expired.add(version);
         }
     }
 
-    private void keep(long version, HistoryRecord record) {
+    private void keep(long version, HistoryRecord record, Bytes encoded) {
         for (WrittenKey written : record.keys()) {
             conflicts.add(written.columnFamily(), written.key(), version);
         }
         for (KeyRange range : record.ranges()) {
             conflicts.add(range, version);
         }
-        kept.add(new Kept(version, record));
+        kept.add(version, encoded);
         keptWeight += record.weight();
     }
 
-    /** Adds the writes of the newest version, with images as for {@link HistoryWriter#add}. */
+    /** Adds the writes of the newest version, with images as in a {@link HistoryPack.Version}. */
     void add(long version, HistoryRecord record, List<Bytes> images, Changes changes) {
-        writer.add(version, record, images, changes);
-        keep(version, record);
+        Bytes encoded = record.encode();
+        writer.add(new HistoryPack.Version(version, encoded, images), record, changes);
+        keep(version, record, encoded);
     }
 
     /** Moves the window up to {@code version}, and deletes some of the records below it. */
@@ -102,26 +101,27 @@ final class VersionHistory {
             collected++;
         }
         oldest = Math.max(oldest, version - window.versionsMax());
-        while (!kept.isEmpty()
-                && (kept.getFirst().version() <= oldest || keptWeight > window.bytesMax())) {
-            Kept first = kept.removeFirst();
-            expire(first);
+        while (kept.size() > 0
+                && (kept.firstVersion() <= oldest || keptWeight > window.bytesMax())) {
+            long first = kept.firstVersion();
+            HistoryRecord record = kept.removeFirst();
+            expire(first, record);
             if (collected < VersionedStore.DELETED_PER_COMMAND) {
-                writer.delete(first.version(), first.record(), changes);
+                writer.delete(first, record, changes);
                 collected++;
             } else {
-                expired.add(first.version());
+                expired.add(first);
             }
         }
     }
 
-    private void expire(Kept first) {
-        keptWeight -= first.record().weight();
-        oldest = Math.max(oldest, first.version());
-        for (WrittenKey written : first.record().keys()) {
-            conflicts.forget(written.columnFamily(), written.key(), first.version());
+    private void expire(long version, HistoryRecord record) {
+        keptWeight -= record.weight();
+        oldest = Math.max(oldest, version);
+        for (WrittenKey written : record.keys()) {
+            conflicts.forget(written.columnFamily(), written.key(), version);
         }
-        for (KeyRange range : first.record().ranges()) {
+        for (KeyRange range : record.ranges()) {
             conflicts.forget(range, oldest);
         }
     }

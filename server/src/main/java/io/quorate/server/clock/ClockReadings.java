@@ -1,7 +1,7 @@
 package io.quorate.server.clock;
 
 import io.quorate.api.NodeId;
-import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
@@ -25,6 +25,9 @@ final class ClockReadings {
     /** The last readings of other nodes' clocks, minus the monotonic clock at their arrival. */
     private final Map<NodeId, Long> told = new ConcurrentHashMap<>();
 
+    /** The values of {@link #told} in order. Every command needs their median. */
+    private volatile List<Long> sorted = List.of();
+
     /**
      * @param wallMillis this node's clock, in milliseconds since 1970
      * @param nanoTime the monotonic clock, as {@link System#nanoTime}
@@ -44,8 +47,9 @@ final class ClockReadings {
         return wallMillis.getAsLong();
     }
 
-    void told(NodeId from, long millis) {
+    synchronized void told(NodeId from, long millis) {
         told.put(from, millis - monotonicMillis());
+        sorted = told.values().stream().sorted().toList();
     }
 
     boolean isKnown(NodeId node) {
@@ -62,12 +66,9 @@ final class ClockReadings {
     }
 
     private boolean isConfirmed() {
-        if (told.size() != 1) {
-            return false;
-        }
-        long present = presentMillis();
-        return told.values().stream()
-                .allMatch(other -> Math.abs(other - present) <= Clocks.WRONG_MILLIS);
+        List<Long> others = sorted;
+        return others.size() == 1
+                && Math.abs(others.get(0) - presentMillis()) <= Clocks.WRONG_MILLIS;
     }
 
     /** The present time of this node's clock, minus the monotonic clock. */
@@ -80,7 +81,7 @@ final class ClockReadings {
      * than three clocks are known: of two clocks, either may be wrong.
      */
     OptionalLong aheadMillis() {
-        if (told.size() < 2) {
+        if (sorted.size() < 2) {
             return OptionalLong.empty();
         }
         long own = presentMillis();
@@ -88,10 +89,10 @@ final class ClockReadings {
     }
 
     private long median(long own) {
-        long[] all = told.values().stream().mapToLong(Long::longValue).toArray();
-        long[] sorted = Arrays.copyOf(all, all.length + 1);
-        sorted[all.length] = own;
-        Arrays.sort(sorted);
-        return sorted[all.length / 2];
+        List<Long> others = sorted;
+        int middle = others.size() / 2;
+        long below = middle == 0 ? own : others.get(middle - 1);
+        long above = others.isEmpty() ? own : others.get(middle);
+        return Math.min(Math.max(own, below), above);
     }
 }
