@@ -112,6 +112,11 @@
     <!-- The last compiler of these JVMs and of the processes that they start: the first one suits
       short tests, the fourth long computations. -->
     <test.compiler>1</test.compiler>
+    <!-- Less inlining halves the time of simulations, which end before full inlining pays off. -->
+    <test.jvm>-Xms256m -Xmx1g -ea -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.compiler}
+      -XX:MaxInlineLevel=6 -XX:FreqInlineSize=60 -XX:InlineSmallCode=500
+      -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages
+      -Xlog:disable -Xlog:all=warning:stderr</test.jvm>
   </properties>
 
   <dependencyManagement>
@@ -503,7 +508,7 @@
             <runOrder>alphabetical</runOrder>
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
-            <argLine>-Xmx1g -ea -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.compiler} -Djava.awt.headless=true</argLine>
+            <argLine>${test.jvm} -Djava.awt.headless=true</argLine>
           </configuration>
         </plugin>
         <plugin>
@@ -515,7 +520,7 @@
             <forkCount>${test.forks}</forkCount>
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
-            <argLine>-Xmx1g -ea -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.compiler}</argLine>
+            <argLine>${test.jvm}</argLine>
             <environmentVariables>
               <QUORATE_JAVA_OPTS>-XX:TieredStopAtLevel=${test.compiler}</QUORATE_JAVA_OPTS>
             </environmentVariables>
