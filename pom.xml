@@ -116,6 +116,7 @@
     <test.jvm>-Xms256m -Xmx1g -ea -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.compiler}
       -XX:MaxInlineLevel=6 -XX:FreqInlineSize=60 -XX:InlineSmallCode=500
       -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages
+      -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote
       -Xlog:disable -Xlog:all=warning:stderr</test.jvm>
   </properties>
 
