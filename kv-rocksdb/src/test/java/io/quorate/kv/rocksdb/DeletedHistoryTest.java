@@ -3,6 +3,7 @@ package io.quorate.kv.rocksdb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.StateSnapshot;
 import io.quorate.kv.KvCommand;
 import io.quorate.kv.KvOperation;
 import io.quorate.kv.PositionedCommand;
@@ -10,6 +11,9 @@ import io.quorate.kv.RangeQuery;
 import io.quorate.kv.RangeResult;
 import io.quorate.kv.state.KeptWindow;
 import io.quorate.kv.state.VersionedStore;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +39,7 @@ class DeletedHistoryTest {
     private VersionedStore versions;
 
     @BeforeEach
-    void loadManyKeys() {
+    void loadManyKeys() throws IOException {
         store = Stores.open(scratch.resolve("store"), false, Map.of());
         versions = new VersionedStore(store, new KeptWindow(20, 1L << 40));
         List<PositionedCommand> commands = new ArrayList<>();
@@ -47,7 +51,15 @@ class DeletedHistoryTest {
                     new PositionedCommand(
                             i + 1, new KvCommand(new KvCommand.Write(put), Optional.empty(), 0)));
         }
-        versions.apply(commands);
+        // A snapshot has no packs, so each of these versions is deleted entry by entry.
+        VersionedStore unpacked = new VersionedStore(store);
+        unpacked.apply(commands.subList(0, KEYS));
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        try (StateSnapshot snapshot = unpacked.snapshot()) {
+            snapshot.writeTo(out);
+        }
+        versions.restore(KEYS, new ByteArrayInputStream(out.toByteArray()));
+        versions.apply(commands.subList(KEYS, 2 * KEYS));
         store.database().rocksDb().setPerfLevel(PerfLevel.ENABLE_COUNT);
     }
 

@@ -12,33 +12,33 @@ final class HistoryCursor {
 
     private static final Bytes END = Layout.history(Long.MAX_VALUE);
 
-    private final KvCursor records;
+    private final KvCursor entries;
     private final long after;
 
-    /** The versions of the current record of the store. */
+    /** The versions of the current entry; without before-images unless it is a pack. */
     private List<HistoryPack.Version> versions = List.of();
 
     private int at;
     private boolean packed;
 
-    /** Stands before the first version above {@code after}, which is not a deleted one. */
+    /** Stands before the first version above {@code after}. None of those may count as deleted. */
     HistoryCursor(KvView view, long after) {
         Bytes first = Layout.history(after + 1);
         this.after = after;
-        this.records = view.cursor(new KeyRange(Layout.FAMILY, first, Optional.of(END)));
-        records.seek(first);
+        this.entries = view.cursor(new KeyRange(Layout.FAMILY, first, Optional.of(END)));
+        entries.seek(first);
     }
 
     /** Goes to the next version, and returns whether there is one. */
     boolean next() {
-        return ++at < versions.size() || (records.isValid() && read(records.key()));
+        return ++at < versions.size() || (entries.isValid() && read(entries.key()));
     }
 
     private boolean read(Bytes key) {
         if (key.compareTo(END) >= 0) {
             return false;
         }
-        Bytes stored = records.value();
+        Bytes stored = entries.value();
         packed = HistoryPack.isPack(stored);
         versions =
                 packed
@@ -46,7 +46,7 @@ final class HistoryCursor {
                         : List.of(
                                 new HistoryPack.Version(Layout.versionOf(key), stored, List.of()));
         at = 0;
-        records.next();
+        entries.next();
         return true;
     }
 
@@ -58,13 +58,13 @@ final class HistoryCursor {
         return HistoryRecord.decode(versions.get(at).record());
     }
 
-    /** The version as its pack has it; empty if it has records of its own. */
+    /** The version as its pack has it; empty if it has entries of its own. */
     Optional<HistoryPack.Version> packed() {
         return packed ? Optional.of(versions.get(at)) : Optional.empty();
     }
 
     /** The last version that is stored together with this one. */
-    long lastInRecord() {
+    long lastInEntry() {
         return versions.get(versions.size() - 1).number();
     }
 }

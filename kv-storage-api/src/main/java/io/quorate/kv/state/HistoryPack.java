@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 
 /**
- * The history records of successive versions with their before-images, as one record of the store.
+ * The history records of successive versions with their before-images, as one entry of the store.
  * It is stored under the history key of its last version.
  *
  * <p>Format: the byte FF, with which no single history record begins. Then for each version its
@@ -34,7 +34,7 @@ final class HistoryPack {
             return size;
         }
 
-        /** Passes on each before-image, under the key that it has as a record of its own. */
+        /** Passes on each before-image, under the key that it has as an entry of its own. */
         void forEachImage(BiConsumer<Bytes, Bytes> visitor) {
             HistoryRecord.decode(record).forEachImage(number, images, visitor);
         }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class HistoryWriter {
 
-    /** The weight at which a pack is full. A heavier version gets records of its own. */
+    /** The weight at which a pack is full. A heavier version gets entries of its own. */
     private static final long PACK_WEIGHT = 32 << 10;
 
     /** The weight of all packs. It bounds the memory in which their before-images are sorted. */
@@ -25,7 +25,7 @@ final class HistoryWriter {
 
     private record Pack(long first, long last, long weight) {}
 
-    private final boolean storePacks;
+    private final boolean mayPack;
 
     /** The packs in the store, in order. */
     private final ArrayDeque<Pack> packs = new ArrayDeque<>();
@@ -35,33 +35,33 @@ final class HistoryWriter {
 
     private long openWeight;
     private long totalWeight;
-    private long deleted;
+    private long deletedThrough;
     private long newestPacked;
 
     /** Whether the state has the format that permits packs. */
-    private boolean marked;
+    private boolean hasPackedFormat;
 
-    HistoryWriter(boolean storePacks) {
-        this.storePacks = storePacks;
+    HistoryWriter(boolean mayPack) {
+        this.mayPack = mayPack;
     }
 
     /** Starts again with the state of a store, and passes on its history records in order. */
     void load(KvView view, ObjLongConsumer<HistoryRecord> records) {
         PackedMeta meta = StateRecords.packedMeta(view);
-        marked = StateRecords.permitsPacks(view);
-        deleted = meta.deleted();
+        hasPackedFormat = StateRecords.permitsPacks(view);
+        deletedThrough = meta.deletedThrough();
         newestPacked = meta.newestPacked();
         packs.clear();
         totalWeight = 0;
         if (!StateRecords.exist(view)) {
             return;
         }
-        HistoryCursor stored = new HistoryCursor(view, deleted);
+        HistoryCursor stored = new HistoryCursor(view, deletedThrough);
         while (stored.next()) {
             HistoryRecord record = stored.record();
             records.accept(record, stored.version());
             stored.packed().ifPresent(version -> addToOpenPack(version, record.weight()));
-            if (!open.isEmpty() && stored.version() == stored.lastInRecord()) {
+            if (!open.isEmpty() && stored.version() == stored.lastInEntry()) {
                 closePack();
             }
         }
@@ -70,7 +70,7 @@ final class HistoryWriter {
     /** Stores the newest version, whose record is also given decoded. */
     void add(HistoryPack.Version version, HistoryRecord record, Changes changes) {
         long weight = record.weight();
-        if (storePacks && weight <= PACK_WEIGHT && totalWeight + weight <= TOTAL_WEIGHT_MAX) {
+        if (mayPack && weight <= PACK_WEIGHT && totalWeight + weight <= TOTAL_WEIGHT_MAX) {
             addToOpenPack(version, weight);
             if (openWeight >= PACK_WEIGHT) {
                 writePack(changes);
@@ -108,13 +108,13 @@ final class HistoryWriter {
      * @param record its record; null if that has to be read from the store
      */
     void delete(long version, @Nullable HistoryRecord record, Changes changes) {
-        deleted = version;
+        deletedThrough = version;
         if (!open.isEmpty() && open.get(0).number() == version) {
             writePack(changes);
         }
         Pack oldest = packs.peekFirst();
         if (oldest == null || version < oldest.first()) {
-            deleteRecords(version, record == null ? read(version, changes) : record, changes);
+            deleteEntries(version, record == null ? read(version, changes) : record, changes);
         } else if (version == oldest.last()) {
             totalWeight -= packs.removeFirst().weight();
             changes.delete(Layout.history(version));
@@ -131,22 +131,24 @@ final class HistoryWriter {
                                                         + version)));
     }
 
-    private static void deleteRecords(long version, HistoryRecord record, Changes changes) {
+    private static void deleteEntries(long version, HistoryRecord record, Changes changes) {
         for (HistoryRecord.WrittenKey written : record.keys()) {
             changes.delete(Layout.before(written.incarnation(), written.key(), version));
         }
         changes.delete(Layout.history(version));
     }
 
-    /** Ends a batch: stores its last pack and the figures of the state. */
+    /** Ends a batch: stores its last pack and the metadata of the state. */
     void finish(Meta meta, Changes changes) {
         writePack(changes);
-        if (!marked && newestPacked > 0) {
-            marked = true;
+        if (!hasPackedFormat && newestPacked > 0) {
+            hasPackedFormat = true;
             changes.put(Layout.META, PackedMeta.FORMAT);
         }
-        if (marked) {
-            changes.put(Layout.PACKED_META, new PackedMeta(meta, deleted, newestPacked).encode());
+        if (hasPackedFormat) {
+            changes.put(
+                    Layout.PACKED_META,
+                    new PackedMeta(meta, deletedThrough, newestPacked).encode());
         } else {
             changes.put(Layout.META, meta.encode());
         }

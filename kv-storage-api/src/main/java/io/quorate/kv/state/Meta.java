@@ -4,7 +4,7 @@ import io.quorate.api.Bytes;
 import java.nio.ByteBuffer;
 
 /**
- * The figures that the state stores about itself.
+ * The metadata that the state stores about itself.
  *
  * @param oldest the oldest version that may be read
  * @param nowMillis the group's time
@@ -14,7 +14,7 @@ record Meta(long oldest, long nowMillis) {
     private static final byte FORMAT = 1;
     private static final int BYTES = 1 + 2 * Long.BYTES;
 
-    /** The figures of a state to which nothing was applied. */
+    /** The metadata of a state to which nothing was applied. */
     static final Meta NEW = new Meta(0, 0);
 
     Bytes encode() {

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * An index of the before-images in packs. Readers of old versions share it and fill it as they need
- * it, so writes do not pay for it.
+ * An index of the before-images in packs. Readers of old versions fill it as they need it, so
+ * writes do not pay for it. It only grows, so what a reader has covered stays covered.
  *
  * <p>Invariant: it has each packed before-image above {@link #after} and up to {@link #through}.
  */
@@ -24,24 +24,29 @@ final class PackedImages {
     /** The approximate memory of an entry without its bytes. */
     private static final int OVERHEAD_BYTES = 128;
 
-    /** By the keys that they have as records of their own. */
+    /** By the keys that they have as entries of their own. */
     private final TreeMap<Bytes, Bytes> images = new TreeMap<>();
 
     private long after;
     private long through;
     private long bytes;
 
-    /** The size of the index when a reader last needed all of it. */
+    /** The size of the index when it was last extended to an older version. */
     private long neededBytes;
 
+    /** An empty index at the end of a view. */
+    PackedImages(PackedMeta meta) {
+        after = meta.newestPacked();
+        through = after;
+    }
+
     /**
-     * The first packed before-image of a key above a version that a view can read.
+     * The first packed before-image of a key above a version that was {@link #cover covered}.
      *
-     * @param meta the figures of the view, which may be older than those of other readers
+     * @param meta of the reader's view, which may be older than those of other readers
      */
     synchronized Optional<KvEntry> first(
-            KvView view, PackedMeta meta, long incarnation, Bytes key, long version) {
-        cover(view, meta, version);
+            PackedMeta meta, long incarnation, Bytes key, long version) {
         Map.Entry<Bytes, Bytes> next = images.higherEntry(Layout.before(incarnation, key, version));
         Bytes last = Layout.before(incarnation, key, meta.newestPacked());
         return next == null || next.getKey().compareTo(last) > 0
@@ -49,14 +54,20 @@ final class PackedImages {
                 : Optional.of(new KvEntry(next.getKey(), next.getValue()));
     }
 
-    /** Reads what is missing between a version and the end of a view. */
-    private void cover(KvView view, PackedMeta meta, long version) {
-        boolean isConnected = meta.deleted() <= through && after <= meta.newestPacked();
+    /** Whether it has versions that a view lacks. */
+    synchronized boolean isAheadOf(PackedMeta meta) {
+        return through > meta.newestPacked();
+    }
+
+    /**
+     * Reads what is missing between a version and the end of a view.
+     *
+     * @return false if the reader needs a new index instead
+     */
+    synchronized boolean cover(KvView view, PackedMeta meta, long version) {
+        boolean isConnected = meta.deletedThrough() <= through && after <= meta.newestPacked();
         if (!isConnected || !isWorthKeeping(version)) {
-            images.clear();
-            bytes = 0;
-            after = meta.newestPacked();
-            through = after;
+            return false;
         }
         if (through < meta.newestPacked()) {
             read(view, through, meta.newestPacked());
@@ -67,6 +78,7 @@ final class PackedImages {
             after = version;
             neededBytes = bytes;
         }
+        return true;
     }
 
     /** Both limits grow with the index, so that rebuilding it costs a constant for each write. */

@@ -27,6 +27,9 @@ final class PastReader {
     private final long version;
     private final long incarnation;
 
+    /** Null until the first packed before-image is needed. */
+    private @Nullable PackedImages packedImages;
+
     /**
      * Prepares to read at a version.
      *
@@ -46,7 +49,7 @@ final class PastReader {
         if (version > view.position()) {
             throw new KvException(new KvError.VersionAhead(version, view.position()));
         }
-        long oldest = meta.meta().oldest();
+        long oldest = meta.common().oldest();
         if (version < oldest) {
             throw new KvException(new KvError.VersionTooOld(version, oldest));
         }
@@ -76,20 +79,24 @@ final class PastReader {
 
     /** The first before-image of a key above a version. */
     private Optional<KvEntry> image(Bytes key, long after) {
-        Optional<KvEntry> single = singleImage(key, after);
+        Optional<KvEntry> unpacked = unpackedImage(key, after);
         if (meta.newestPacked() <= after) {
-            return single;
+            return unpacked;
         }
-        return index.images()
-                .first(view, meta, incarnation, key, after)
+        if (packedImages == null) {
+            packedImages = index.images(view, meta, version);
+        }
+        return packedImages
+                .first(meta, incarnation, key, after)
                 .filter(
                         packed ->
-                                single.isEmpty() || packed.key().compareTo(single.get().key()) < 0)
-                .or(() -> single);
+                                unpacked.isEmpty()
+                                        || packed.key().compareTo(unpacked.get().key()) < 0)
+                .or(() -> unpacked);
     }
 
-    /** The same among those that are records of their own. */
-    private Optional<KvEntry> singleImage(Bytes key, long after) {
+    /** The same among those that are entries of their own. */
+    private Optional<KvEntry> unpackedImage(Bytes key, long after) {
         if (!StateRecords.exist(view)) {
             return Optional.empty();
         }
@@ -137,13 +144,11 @@ final class PastReader {
         private static final int PART_KEYS_MAX = 256;
 
         private final RangeQuery query;
-
         private List<Bytes> part;
         private int at;
 
         Changed(RangeQuery query) {
             this.query = query;
-
             this.part = read(query.range());
         }
 

@@ -29,7 +29,7 @@ final class StateRecords {
     }
 
     static Meta meta(KvView view) {
-        return packedMeta(view).meta();
+        return packedMeta(view).common();
     }
 
     static PackedMeta packedMeta(KvView view) {

@@ -35,7 +35,7 @@ public final class UnpackedContents implements KvContents {
         unpacker.endFamily();
     }
 
-    /** Relies on the order of keys: packed figures, history, figures, and last before-images. */
+    /** Relies on the order of keys: packed metadata, history, metadata, and last before-images. */
     private static final class Unpacker implements Visitor {
         private final Visitor target;
 
@@ -76,15 +76,16 @@ public final class UnpackedContents implements KvContents {
             }
         }
 
-        private void unpack(Bytes key, Bytes value, PackedMeta figures) throws IOException {
+        private void unpack(Bytes key, Bytes value, PackedMeta packed) throws IOException {
             if (key.startsWith(Layout.HISTORY) && HistoryPack.isPack(value)) {
-                for (HistoryPack.Version version : HistoryPack.decode(value, figures.deleted())) {
+                for (HistoryPack.Version version :
+                        HistoryPack.decode(value, packed.deletedThrough())) {
                     target.entry(Layout.history(version.number()), version.record());
                     version.forEachImage((place, image) -> images.add(new KvEntry(place, image)));
                 }
             } else if (key.equals(Layout.META)) {
                 images.sort((one, other) -> other.key().compareTo(one.key()));
-                target.entry(key, figures.meta().encode());
+                target.entry(key, packed.common().encode());
             } else {
                 while (!images.isEmpty()
                         && images.get(images.size() - 1).key().compareTo(key) < 0) {

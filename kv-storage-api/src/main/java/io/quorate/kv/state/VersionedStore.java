@@ -107,7 +107,6 @@ public final class VersionedStore {
     }
 
     private void loadSessions(KvView view) {
-
         StateRecords.forEach(
                 view, Layout.SESSIONS, (key, value) -> sessions.load(Layout.number(key, 0), value));
         StateRecords.forEach(

@@ -86,7 +86,7 @@ class HistoryPackTest {
     }
 
     @Test
-    void packsTakeBoundedMemoryAlsoAfterRestarts() {
+    void packsAreBoundedInSizeAlsoAfterRestarts() {
         new VersionedStore(packing).apply(puts(1_000, 20_000));
         new VersionedStore(packing).apply(puts(1_000, 20_000));
 
@@ -99,7 +99,37 @@ class HistoryPackTest {
         assertThat(packedBytes).isBetween(31 << 20, 32 << 20);
     }
 
-    /** The store begins without packs, and large values keep getting records of their own. */
+    @Test
+    void deletedPacksMakeRoomForNewOnes() {
+        new VersionedStore(packing, WINDOW).apply(puts(2_000, 20_000));
+
+        assertThat(stored(Layout.HISTORY))
+                .isNotEmpty()
+                .allMatch(entry -> HistoryPack.isPack(entry.value()));
+    }
+
+    @Test
+    void readersShareAnIndexUntilMostOfItIsNoLongerNeeded() {
+        VersionedStore store = new VersionedStore(packing);
+        HistoryIndex shared = new HistoryIndex();
+        store.apply(puts(5_000, 1));
+        PackedImages first = images(shared, position - 1);
+        assertThat(images(shared, 1)).as("far back").isNotSameAs(first);
+
+        store.apply(puts(200, 20_000));
+        assertThat(images(shared, position - 1)).isSameAs(first);
+        PackedImages second = images(shared, position - 1);
+        assertThat(second).as("after 4 MB").isNotSameAs(first);
+
+        store.apply(puts(5_000, 1));
+        assertThat(images(shared, position - 1)).as("after a gap").isNotSameAs(second);
+    }
+
+    private PackedImages images(HistoryIndex shared, long version) {
+        return raw.read(view -> shared.images(view, StateRecords.packedMeta(view), version));
+    }
+
+    /** The store begins without packs, and large values keep getting entries of their own. */
     @Test
     void bothFormsTogetherReadLikeOne() {
         Random random = new Random(1);

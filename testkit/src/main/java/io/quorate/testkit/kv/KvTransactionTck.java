@@ -14,6 +14,7 @@ import io.quorate.kv.KvStore;
 import io.quorate.kv.Mutation;
 import io.quorate.kv.PositionedCommand;
 import io.quorate.kv.RangeQuery;
+import io.quorate.kv.StateDigest;
 import io.quorate.kv.StoreSize;
 import io.quorate.kv.Transaction;
 import io.quorate.kv.state.KeptWindow;
@@ -82,6 +83,25 @@ abstract class KvTransactionTck extends KvVersionFixture {
             }
         }
         workload.assertMeaningful(operations);
+    }
+
+    @Test
+    void historyLooksTheSameAsInTheReferenceStore() throws IOException {
+        TransactionWorkload workload = new TransactionWorkload(1, SMALL.versionsMax());
+        KvStore store = open("a");
+        KvStore reference = openReference();
+        VersionedStore versions = new VersionedStore(store, SMALL);
+        VersionedStore expected = new VersionedStore(reference, SMALL);
+        for (int batch = 0; batch < 50; batch++) {
+            List<PositionedCommand> commands = workload.commands(expected);
+            assertThat(versions.apply(commands)).isEqualTo(workload.expected(commands));
+            expected.apply(commands);
+        }
+
+        StateDigest digest = reference.digest();
+        assertThat(store.digest()).isEqualTo(digest);
+        reference.restore(store.appliedPosition(), new ByteArrayInputStream(written(store)));
+        assertThat(reference.digest()).as("the digest of its snapshot").isEqualTo(digest);
     }
 
     @Test
