@@ -2,9 +2,6 @@ package io.quorate.api;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -14,23 +11,11 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.InvalidKeySpecException;
 import java.security.spec.PKCS8EncodedKeySpec;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
-/** Reads certificates and their keys. Each call reads its file again. */
+/** Reads certificates and their keys, in PEM or DER. Each call reads its file again. */
 public final class PemFiles {
-
-    private static final Pattern KEY =
-            Pattern.compile("-----BEGIN PRIVATE KEY-----([^-]*)-----END PRIVATE KEY-----");
-
-    /** Certificates, which may stand between keys and remarks. */
-    private static final Pattern CERTIFICATE =
-            Pattern.compile("-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----");
 
     private PemFiles() {}
 
@@ -41,13 +26,15 @@ public final class PemFiles {
      *     message names the file
      */
     public static List<X509Certificate> certificates(Path file) {
-        try (InputStream in = new ByteArrayInputStream(certificatesIn(file))) {
+        try {
+            TlsFile content = new TlsFile(file);
+            ByteArrayInputStream in = new ByteArrayInputStream(content.certificates());
             List<X509Certificate> found =
                     CertificateFactory.getInstance("X.509").generateCertificates(in).stream()
                             .map(X509Certificate.class::cast)
                             .toList();
             if (found.isEmpty()) {
-                throw unusable(file, "holds no certificate");
+                throw unusable(file, "holds no certificate" + content.insteadOfCertificate());
             }
             return found;
         } catch (IOException | GeneralSecurityException e) {
@@ -55,22 +42,9 @@ public final class PemFiles {
         }
     }
 
-    private static byte[] certificatesIn(Path file) throws IOException {
-        byte[] content = Files.readAllBytes(file);
-        if (content.length > 0 && content[0] == OtherKey.DER) {
-            return content;
-        }
-        String found =
-                CERTIFICATE
-                        .matcher(OtherKey.text(content))
-                        .results()
-                        .map(MatchResult::group)
-                        .collect(Collectors.joining("\n"));
-        return found.isEmpty() ? content : found.getBytes(StandardCharsets.US_ASCII);
-    }
-
     /**
-     * The private key in a file, in PKCS #8, that belongs to a certificate.
+     * The private key in a file that belongs to a certificate: in PKCS #8, PKCS #1 or SEC 1,
+     * without a password.
      *
      * @param own the certificate
      * @param certificate the file it was read from, for the message
@@ -79,31 +53,32 @@ public final class PemFiles {
      */
     public static PrivateKey key(Path file, X509Certificate own, Path certificate) {
         try {
-            byte[] content = Files.readAllBytes(file);
-            Matcher matcher = KEY.matcher(OtherKey.text(content));
-            if (!matcher.find()) {
-                throw unusable(file, "holds no key in PKCS #8" + OtherKey.hint(content, file));
+            TlsFile content = new TlsFile(file);
+            List<PKCS8EncodedKeySpec> keys = content.keys(own.getPublicKey());
+            if (keys.isEmpty()) {
+                throw unusable(file, "holds no usable private key" + content.insteadOfKey());
             }
-            PrivateKey key =
-                    KeyFactory.getInstance(own.getPublicKey().getAlgorithm())
-                            .generatePrivate(
-                                    new PKCS8EncodedKeySpec(decoded(file, matcher.group(1))));
-            if (belongTogether(key, own)) {
-                return key;
+            for (PKCS8EncodedKeySpec each : keys) {
+                Optional<PrivateKey> key = keyOf(own, each);
+                if (key.isPresent()) {
+                    return key.get();
+                }
             }
-        } catch (InvalidKeySpecException e) {
-            // A key of another algorithm; reported below.
         } catch (IOException | GeneralSecurityException e) {
             throw unusable(file, "cannot be read: " + e);
         }
         throw unusable(file, "is not the key of " + certificate);
     }
 
-    private static byte[] decoded(Path file, String base64) {
+    private static Optional<PrivateKey> keyOf(X509Certificate own, PKCS8EncodedKeySpec encoded)
+            throws GeneralSecurityException {
+        KeyFactory factory = KeyFactory.getInstance(own.getPublicKey().getAlgorithm());
         try {
-            return Base64.getMimeDecoder().decode(base64);
-        } catch (IllegalArgumentException e) {
-            throw unusable(file, "cannot be read: " + e);
+            return Optional.of(factory.generatePrivate(encoded))
+                    .filter(key -> belongTogether(key, own));
+        } catch (InvalidKeySpecException e) {
+            // A key of another algorithm.
+            return Optional.empty();
         }
     }
 

@@ -17,7 +17,6 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PemFilesTest {
@@ -129,25 +128,6 @@ class PemFilesTest {
         assertThat(key("both.pem").getEncoded()).isNotEmpty();
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "RSA PRIVATE KEY, PKCS #1",
-        "EC PRIVATE KEY, SEC 1",
-        "ENCRYPTED PRIVATE KEY, with a password"
-    })
-    void aKeyInAnotherFormIsNamedWithTheCommandThatConvertsIt(String label, String name)
-            throws Exception {
-        make("one", "EC");
-        pem("other.key", label, new byte[] {1, 2, 3});
-        assertThatThrownBy(() -> key("other.key"))
-                .hasMessageContaining("holds no key in PKCS #8, but ")
-                .hasMessageContaining(name)
-                .hasMessageContaining("openssl pkcs8 -topk8 -nocrypt -in " + file("other.key"));
-        Files.write(file("binary.key"), key("one.key").getEncoded());
-        assertThatThrownBy(() -> key("binary.key"))
-                .hasMessageContaining("openssl pkey -inform DER -in " + file("binary.key"));
-    }
-
     @Test
     void anUnreadableFileIsNamed() throws Exception {
         make("one", "EC");
@@ -161,7 +141,7 @@ class PemFilesTest {
         assertThatThrownBy(() -> PemFiles.certificates(file("missing")))
                 .hasMessageContaining(file("missing") + " cannot be read");
         assertThatThrownBy(() -> key("empty"))
-                .hasMessageContaining(file("empty") + " holds no key in PKCS #8");
+                .hasMessageContaining(file("empty") + " holds no usable private key");
         assertThatThrownBy(() -> key("broken")).hasMessageContaining(file("broken") + " ");
         assertThatThrownBy(() -> key("missing"))
                 .hasMessageContaining(file("missing") + " cannot be read");

@@ -62,21 +62,21 @@ public final class Endpoints {
             names = "--tls-trust",
             paramLabel = "FILE",
             scope = ScopeType.INHERIT,
-            description = "Uses TLS, and trusts the authorities in this file (PEM).")
+            description = "Uses TLS, and trusts the authorities in this file (PEM or DER).")
     private @Nullable Path tlsTrust;
 
     @Option(
             names = "--tls-certificate",
             paramLabel = "FILE",
             scope = ScopeType.INHERIT,
-            description = "Uses TLS, and presents this certificate (PEM).")
+            description = "Uses TLS, and presents this certificate (PEM or DER).")
     private @Nullable Path tlsCertificate;
 
     @Option(
             names = "--tls-key",
             paramLabel = "FILE",
             scope = ScopeType.INHERIT,
-            description = "The private key of the certificate (PKCS #8 in PEM).")
+            description = "The private key of the certificate (PEM or DER), without a password.")
     private @Nullable Path tlsKey;
 
     @Option(

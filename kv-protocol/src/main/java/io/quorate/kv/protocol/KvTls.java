@@ -16,15 +16,15 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * TLS between clients and nodes. Files are in PEM, and are read when a front end or a client is
- * created.
+ * TLS between clients and nodes. Files are in PEM or DER, and are read when a front end or a client
+ * is created.
  *
  * <p>A node has a certificate that names its host. If it also has authorities to trust, clients
  * need certificates signed by them; otherwise it accepts any client. A client trusts the given
  * authorities, or else those that this Java trusts by default.
  *
  * @param certificate this side's certificate, followed by its intermediate authorities
- * @param key its private key, in PKCS #8
+ * @param key its private key, without a password
  * @param trust the authorities that sign the other side's certificates
  */
 public record KvTls(Optional<Path> certificate, Optional<Path> key, Optional<Path> trust) {

@@ -202,14 +202,18 @@ final class ConfigSchema {
                 Setting.path(
                         TLS_CERTIFICATE,
                         "",
-                        "The node's certificate for its clients, PEM; {node} stands for the"
+                        "The node's certificate for its clients, PEM or DER; {node} stands for the"
                                 + " node's number. With it, clients are served over TLS alone."));
-        add(Setting.path(TLS_KEY, "", "The private key of the certificate, PKCS #8 in PEM."));
+        add(
+                Setting.path(
+                        TLS_KEY,
+                        "",
+                        "The private key of the certificate, PEM or DER, without a password."));
         add(
                 Setting.path(
                         TLS_TRUST,
                         "",
-                        "The authorities that sign the certificates of clients, PEM; if empty,"
+                        "The authorities that sign the certificates of clients, PEM or DER; if empty,"
                                 + " clients need no certificates."));
         add(
                 Setting.choice(

@@ -88,15 +88,18 @@ public record NetSettings(
                 Setting.path(
                         TLS_CERTIFICATE,
                         "",
-                        "The PEM file with this node's certificate chain; {node} stands for its"
+                        "The PEM or DER file with this node's certificate chain; {node} stands for its"
                                 + " number. The certificate names the node by the URI"
                                 + " quorate://CLUSTER/node/ID. With tls_key and tls_trust, it"
                                 + " turns TLS on in both directions."),
-                Setting.path(TLS_KEY, "", "The PEM file with its private key, in PKCS #8."),
+                Setting.path(
+                        TLS_KEY,
+                        "",
+                        "The PEM or DER file with its private key, without a password."),
                 Setting.path(
                         TLS_TRUST,
                         "",
-                        "The PEM file with the authorities that sign the"
+                        "The PEM or DER file with the authorities that sign the"
                                 + " certificates of nodes."),
                 Setting.bool(
                         TLS_HOST_NAME,

@@ -14,10 +14,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The paths of the TLS files, all in PEM.
+ * The paths of the TLS files, in PEM or DER.
  *
  * @param certificate the node's certificate chain
- * @param key its private key, in PKCS #8
+ * @param key its private key, without a password
  * @param trust the authorities that sign for nodes
  */
 public record TlsFiles(Path certificate, Path key, Path trust) {
