@@ -30,6 +30,24 @@ final class ListenAddresses {
 
     private static final long PAUSE_MILLIS = 250;
 
+    /** Why a node cannot listen, and what a person can do if it stays so. */
+    record Problem(String cause, String advice) {
+
+        /** The system may translate its message, so another port tells what the trouble is. */
+        static Problem of(IOException failure, boolean otherPortWorks) {
+            if (failure instanceof UnknownHostException) {
+                return new Problem(
+                        "the name is not known",
+                        "correct the name, or make it known in DNS or /etc/hosts");
+            }
+            return new Problem(
+                    String.valueOf(failure.getMessage()),
+                    otherPortWorks
+                            ? "free the port, or set another address"
+                            : "set an address of this machine, or start the node on the one that has it");
+        }
+    }
+
     private ListenAddresses() {}
 
     /**
@@ -44,13 +62,12 @@ final class ListenAddresses {
         long deadline = System.nanoTime() + patience.toNanos();
         for (HostPort address : of(config)) {
             String told = "";
-            Optional<String> problem = problem(address);
+            Optional<Problem> problem = problem(address);
             while (problem.isPresent()) {
                 String why = "node " + config.self() + " cannot listen at " + address;
-                why += ": " + problem.get();
+                why += ": " + problem.get().cause();
                 if (System.nanoTime() - deadline >= 0) {
-                    throw new IllegalStateException(
-                            why + "; free the port, or set another address");
+                    throw new IllegalStateException(why + "; " + problem.get().advice());
                 }
                 if (!why.equals(told)) {
                     tell.accept(why + "; it waits for up to " + patience.toSeconds() + " s");
@@ -87,24 +104,37 @@ final class ListenAddresses {
     }
 
     /** The problem with listening on an address now, if it may disappear with time. */
-    private static Optional<String> problem(HostPort address) {
-        try (ServerSocket probe = new ServerSocket()) {
-            probe.setReuseAddress(true);
-            probe.bind(
-                    new InetSocketAddress(InetAddress.getByName(address.host()), address.port()));
+    private static Optional<Problem> problem(HostPort address) {
+        try {
+            probe(address.host(), address.port());
             return Optional.empty();
         } catch (UnknownHostException e) {
-            return Optional.of("the name is not known");
+            return Optional.of(Problem.of(e, false));
         } catch (BindException e) {
-            String why = String.valueOf(e.getMessage());
-            if (why.contains("Permission denied")) {
+            if (String.valueOf(e.getMessage()).contains("Permission denied")) {
                 throw new UsageException(
                         "this user may not listen at " + address + ": set another port");
             }
-            return Optional.of(why);
+            return Optional.of(Problem.of(e, hasFreePort(address.host())));
         } catch (IOException e) {
             // The node says it better.
             return Optional.empty();
+        }
+    }
+
+    private static boolean hasFreePort(String host) {
+        try {
+            probe(host, 0);
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private static void probe(String host, int port) throws IOException {
+        try (ServerSocket probe = new ServerSocket()) {
+            probe.setReuseAddress(true);
+            probe.bind(new InetSocketAddress(InetAddress.getByName(host), port));
         }
     }
 }

@@ -150,7 +150,8 @@ class ServeCommandTest {
             NodeConfig node = NodeConfigs.of(config, NodeId.of(1));
             assertThatThrownBy(() -> ListenAddresses.await(node, Duration.ZERO, said -> {}))
                     .isInstanceOf(IllegalStateException.class)
-                    .hasMessageContaining("node 1 cannot listen at " + address);
+                    .hasMessageContaining("node 1 cannot listen at " + address)
+                    .hasMessageContaining("free the port");
         }
     }
 
