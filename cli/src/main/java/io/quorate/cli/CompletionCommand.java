@@ -19,7 +19,8 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {
-            "  source <(quorate completion bash)     # in ~/.bashrc",
+            // In bash 3.2, which Macs have, 'source' reads nothing from a pipe.
+            "  eval \"$(quorate completion bash)\"     # in ~/.bashrc",
             "  source <(quorate completion zsh)      # in ~/.zshrc",
             "  quorate completion fish | source      # in ~/.config/fish/config.fish"
         })

@@ -145,6 +145,9 @@ class MainTest {
                         line ->
                                 line.matches(
                                         "complete -c quorate -n '.*' -f -a transfer-leader .*"));
+        assertThat(Cli.run("completion", "--help").out())
+                .as("for bash 3.2")
+                .contains("eval \"$(quorate completion bash)\"");
         assertThat(Cli.run("completion", "csh").exit()).isEqualTo(2);
     }
 
