@@ -15,6 +15,9 @@ import java.util.stream.Collectors;
  */
 public final class Cure {
 
+    /** Files that root makes in a node's folder would keep its service from starting. */
+    static final String AS_OWNER = "as the user who owns its data";
+
     private final NodeConfig config;
     private final String serve;
 
@@ -46,7 +49,8 @@ public final class Cure {
     public static String withoutConfig(Path directory, ConsensusError.Corrupt damage) {
         String cure =
                 isInStore(directory, damage)
-                        ? "start the node with 'quorate serve --rebuild' and its usual options"
+                        ? "start the node with 'quorate serve --rebuild' and its usual options, "
+                                + AS_OWNER
                         : "remove the node with 'quorate cluster remove', and add one under a new number";
         return cure + "; if it is the only node, restore a backup instead";
     }
@@ -104,7 +108,11 @@ public final class Cure {
     private String newState() {
         return isAlone()
                 ? backup()
-                : "to give the node the state of another one, run: " + serve + " --rebuild";
+                : "to give the node the state of another one, run "
+                        + AS_OWNER
+                        + ": "
+                        + serve
+                        + " --rebuild";
     }
 
     private String newNode() {

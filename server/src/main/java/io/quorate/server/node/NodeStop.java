@@ -53,7 +53,10 @@ public record NodeStop(ConsensusError error) {
     /** The error and, if an operator must act, the way out. */
     public String message() {
         return error instanceof ConsensusError.Diverged
-                ? error.message() + ": 'quorate serve --rebuild' gives it the state of another one"
+                ? error.message()
+                        + ": 'quorate serve --rebuild', run "
+                        + Cure.AS_OWNER
+                        + ", gives it the state of another one"
                 : error.message();
     }
 }

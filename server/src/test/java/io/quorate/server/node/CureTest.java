@@ -45,9 +45,10 @@ class CureTest {
     void stateComesFromAnotherReplicaAndPromisesComeFromNowhere() throws IOException {
         NodeConfig config = config(3);
         Cure cure = new Cure(config, SERVE);
-        assertThat(cure.of(damageIn(config, "kv")).orElseThrow()).endsWith(SERVE + " --rebuild");
+        assertThat(cure.of(damageIn(config, "kv")).orElseThrow())
+                .endsWith("as the user who owns its data: " + SERVE + " --rebuild");
         assertThat(Cure.withoutConfig(config.dataDirectory(), damageIn(config, "kv")))
-                .contains("--rebuild");
+                .contains("--rebuild", "as the user who owns its data");
         assertThat(cure.of(new ConsensusError.Diverged(1, Bytes.EMPTY, Bytes.EMPTY)).orElseThrow())
                 .endsWith(SERVE + " --rebuild");
         assertThat(cure.of(damageIn(config, "consensus")).orElseThrow())
