@@ -5,13 +5,13 @@ import io.quorate.api.SnapshotStore;
 import io.quorate.api.StateSnapshot;
 import io.quorate.runtime.generation.Generation;
 import io.quorate.runtime.generation.SwitchableEngine;
+import io.quorate.server.disk.SpareRoom;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
-import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.UUID;
@@ -54,11 +54,11 @@ record BackupSource(long position, long size, int crc32c, InputStream bytes)
         }
     }
 
-    /** Copies a state into a temporary file in {@code folder}, since its size is sent first. */
-    static BackupSource copy(StateSnapshot state, Path folder) throws IOException {
+    /** Copies a state into a temporary file within {@code room}, since its size is sent first. */
+    static BackupSource copy(StateSnapshot state, SpareRoom room) throws IOException {
         FileChannel file =
                 FileChannel.open(
-                        folder.resolve("backup-" + UUID.randomUUID() + ".part"),
+                        room.folder().resolve("backup-" + UUID.randomUUID() + ".part"),
                         StandardOpenOption.CREATE_NEW,
                         StandardOpenOption.READ,
                         StandardOpenOption.WRITE,
@@ -67,7 +67,8 @@ record BackupSource(long position, long size, int crc32c, InputStream bytes)
             CRC32C crc = new CRC32C();
             OutputStream out =
                     new BufferedOutputStream(
-                            new CheckedOutputStream(Channels.newOutputStream(file), crc));
+                            new CheckedOutputStream(
+                                    room.limit(Channels.newOutputStream(file)), crc));
             state.writeTo(out);
             out.flush();
             return new BackupSource(

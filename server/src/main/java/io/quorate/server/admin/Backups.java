@@ -10,6 +10,7 @@ import io.quorate.kv.KvDatabase;
 import io.quorate.runtime.generation.ChangeStep;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.server.config.NodeConfig;
+import io.quorate.server.disk.SpareRoom;
 import io.quorate.server.thread.DaemonThreads;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -132,9 +133,9 @@ public final class Backups implements AutoCloseable {
             }
             // A node that keeps everything in memory has no folder.
             Path own = config.dataDirectory();
-            return BackupSource.copy(
-                    view,
-                    Files.isDirectory(own) ? own : Path.of(System.getProperty("java.io.tmpdir")));
+            Path folder =
+                    Files.isDirectory(own) ? own : Path.of(System.getProperty("java.io.tmpdir"));
+            return BackupSource.copy(view, SpareRoom.in(folder));
         }
     }
 

@@ -65,7 +65,7 @@ final class FileVolume implements Volume {
     }
 
     /** Asks a second time after a 0: a file system that fails to answer also reports 0. */
-    private static long usable(Path path) {
+    static long usable(Path path) {
         long bytes = path.toFile().getUsableSpace();
         return bytes == 0 ? path.toFile().getUsableSpace() : bytes;
     }

@@ -86,7 +86,7 @@ final class Reserve {
         if (size == 0) {
             return Room.UNLIMITED;
         }
-        long wanted = Math.min(BYTES_MAX, size / PART);
+        long wanted = wantedBytes(size);
         long free = volume.freeBytes();
         long needed = wanted + Math.max(wanted, segmentBytes);
         // More than that to begin again, or a file that comes and goes would change it each time.
@@ -95,6 +95,11 @@ final class Reserve {
         long low = Math.max(2 * needed, Math.min(LOW_BYTES_MAX, size / PART));
         adjust(wanted);
         return new Room(size, free, needed, full, free < low);
+    }
+
+    /** The whole reserve on a disk of this size. */
+    static long wantedBytes(long sizeBytes) {
+        return Math.min(BYTES_MAX, sizeBytes / PART);
     }
 
     /** The result of the check is valid even if the file cannot be changed. */
