@@ -1,6 +1,8 @@
 # A cluster of three on one machine: docker compose -f deploy/docker/compose.yaml up
 # The network between the containers is not encrypted, and only ports of this machine are opened.
-# Commands of operators run in a container: docker compose exec quorate-1 quorate cluster members
+# Commands of operators run in the container of the leader, which the status names:
+#   docker compose -f deploy/docker/compose.yaml exec quorate-1 quorate status
+#   docker compose -f deploy/docker/compose.yaml exec quorate-N quorate cluster members
 # It needs Docker Compose 2.23.1 or newer, for the content of the config.
 x-node: &node
   image: quorate

@@ -1,7 +1,9 @@
 # A cluster of three: kubectl apply -f deploy/kubernetes/quorate.yaml
 # The pods of the namespace can reach each other without encryption; close the namespace by a
 # NetworkPolicy, or give the transport certificates (transport.grpc.tls_*).
-# Commands of operators run in a pod: kubectl exec quorate-0 -- quorate cluster members
+# Commands of operators run in the pod of the leader, which the status names (node 1 is pod 0):
+#   kubectl exec quorate-0 -- quorate status
+#   kubectl exec quorate-N -- quorate cluster members
 apiVersion: v1
 kind: ConfigMap
 metadata:
