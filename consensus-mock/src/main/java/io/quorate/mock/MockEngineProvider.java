@@ -66,14 +66,14 @@ public final class MockEngineProvider implements EngineProvider {
                         Duration.ofMillis(500),
                         Duration.ofMillis(25),
                         Duration.ofMinutes(1),
-                        "The shortest time without a leader after which a node starts an"
-                                + " election; at least five heartbeats."),
+                        "The shortest wait for a leader before an election; at least"
+                                + " five heartbeats."),
                 Setting.duration(
                         ELECTION_MAX,
                         Duration.ofMillis(1000),
                         Duration.ofMillis(26),
                         Duration.ofMinutes(2),
-                        "The longest time without a leader after which a node starts an election."),
+                        "The longest wait for a leader before an election."),
                 Setting.size(
                         BATCH_BYTES,
                         1 << 20,

@@ -43,8 +43,8 @@ final class PaxosSettings {
                         Duration.ofMillis(500),
                         Duration.ofMillis(25),
                         Duration.ofMinutes(1),
-                        "The election timeout: without a leader, a node tries to lead after one"
-                                + " to two times this duration; at least three heartbeats."),
+                        "Without a leader, a node tries to lead after one to two times"
+                                + " this duration; at least three heartbeats."),
                 Setting.text(
                         QUORUM,
                         "majority",
@@ -65,8 +65,8 @@ final class PaxosSettings {
                         32 << 20,
                         0,
                         4 * GIB,
-                        "Bytes of decided values that a leader keeps in memory for peers that"
-                                + " are behind; only 128 KiB once all reachable peers have them."),
+                        "Bytes of decided values that a leader caches for lagging"
+                                + " peers; 128 KiB if no reachable peer lags."),
                 Setting.size(
                         APPLY_AHEAD,
                         16 << 20,
@@ -78,9 +78,8 @@ final class PaxosSettings {
                         300_000,
                         1,
                         1_000_000_000,
-                        "How many slots are applied between two snapshots. A snapshot is taken"
-                                + " earlier if the log has grown by 64 MiB and by the size of"
-                                + " the last snapshot."),
+                        "How many slots are applied between two snapshots. Fewer"
+                                + " suffice once they exceed both 64 MiB and the last snapshot."),
                 Setting.number(
                         KEPT,
                         10_000,

@@ -45,14 +45,14 @@ final class RaftSettings {
                         500,
                         25,
                         60_000,
-                        "The shortest time without a leader after which a node starts an"
-                                + " election; at least five heartbeats."),
+                        "The shortest wait for a leader before an election; at least"
+                                + " five heartbeats."),
                 duration(
                         ELECTION_MAX,
                         1_000,
                         26,
                         120_000,
-                        "The longest time without a leader after which a node starts an election."),
+                        "The longest wait for a leader before an election."),
                 duration(
                         STALL,
                         5_000,
@@ -104,8 +104,8 @@ final class RaftSettings {
                         32 << 20,
                         0,
                         4 * GIB,
-                        "Bytes of entries that a leader keeps in memory for peers that are"
-                                + " behind; only 128 KiB once all reachable peers have them."),
+                        "Bytes of entries that a leader caches for lagging peers; 128"
+                                + " KiB if no reachable peer lags."),
                 Setting.size(
                         APPLY_AHEAD_BYTES,
                         16 << 20,
@@ -117,9 +117,8 @@ final class RaftSettings {
                         300_000,
                         1,
                         1_000_000_000,
-                        "How many entries are applied between two snapshots. A snapshot is"
-                                + " taken earlier if the log has grown by 64 MiB and by the size"
-                                + " of the last snapshot."),
+                        "How many entries are applied between two snapshots. Fewer"
+                                + " suffice once they exceed both 64 MiB and the last snapshot."),
                 Setting.number(
                         KEPT_ENTRIES,
                         10_000,

@@ -19,21 +19,39 @@ class ConfigReferenceTest {
                 .isEqualTo(new ConfigReference().markdown());
     }
 
-    /** Each setting has exactly one row. */
+    /** It has a row, or refers to the table in which another part describes it. */
     @Test
-    void everySettingHasOneRowWithItsVariable() {
+    void everySettingIsDescribedOnce() {
         List<String> lines = new ConfigReference().markdown().lines().toList();
         new ConfigReader()
                 .settings()
                 .forEach(
-                        (key, setting) ->
-                                assertThat(lines)
-                                        .filteredOn(line -> line.startsWith("| `" + key + "`<br>`"))
-                                        .as(key)
-                                        .singleElement()
-                                        .asString()
-                                        .contains(ConfigReader.environmentName(key) + "`")
-                                        .contains(setting.description()));
+                        (key, setting) -> {
+                            String described =
+                                    lines.stream()
+                                            .filter(
+                                                    line ->
+                                                            line.startsWith("As in [")
+                                                                    && line.contains(
+                                                                            "`" + key + "`"))
+                                            .map(
+                                                    line ->
+                                                            line.split("[\\[\\]]", -1)[1]
+                                                                    + key.substring(
+                                                                            key.lastIndexOf('.')))
+                                            .findAny()
+                                            .orElse(key);
+                            assertThat(lines)
+                                    .filteredOn(
+                                            line -> line.startsWith("| `" + described + "`<br>`"))
+                                    .as(key)
+                                    .singleElement()
+                                    .asString()
+                                    .contains(
+                                            ConfigReader.environmentName(described) + "`",
+                                            setting.defaultValue(),
+                                            setting.description());
+                        });
     }
 
     @Test

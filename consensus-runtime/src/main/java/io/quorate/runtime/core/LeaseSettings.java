@@ -26,12 +26,7 @@ public final class LeaseSettings {
     /** Bounds how wrong clocks may go. */
     public static Setting clockError() {
         return Setting.number(
-                CLOCK_ERROR,
-                5,
-                1,
-                50,
-                "How much too fast or too slow the clock of a node may run while leases are on,"
-                        + " in percent.");
+                CLOCK_ERROR, 5, 1, 50, "The largest clock drift that leases tolerate.");
     }
 
     /** Whether leases are on. */

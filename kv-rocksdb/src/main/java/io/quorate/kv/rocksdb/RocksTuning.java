@@ -31,14 +31,13 @@ record RocksTuning(
                             64L << 20,
                             1L << 20,
                             1L << 40,
-                            "The size of the cache for blocks of files, in bytes."),
+                            "The size of the block cache."),
                     Setting.size(
                             "write_buffer_bytes",
                             64L << 20,
                             64L << 10,
                             16L << 30,
-                            "The memory for changes that are not in files yet, for all column"
-                                    + " families together, in bytes."),
+                            "The memory for unflushed changes of all column families."),
                     Setting.choice(
                             "compression", "How files are compressed.", "lz4", "zstd", "none"),
                     Setting.number(

@@ -17,32 +17,21 @@ public final class ConfigReference {
             """
             # Configuration reference
 
-            Made by `quorate config reference` from the declarations in the code. Do not edit it: \
-            `./quorate config reference > docs/CONFIGURATION.md` renews it.
+            `quorate config reference` generates this page; do not edit it.
 
-            A config is a TOML file, in which `consensus.raft.heartbeat_interval` is the key `heartbeat_interval` \
-            in the table `[consensus.raft]`. The environment variable below each key \
-            overrides the file; `--set key=value` overrides both. Settings of engines, \
-            transports, storages and stores that are not chosen have no effect. \
-            `quorate config check FILE` finds every mistake in a config before a node does, and \
-            `quorate config keys PREFIX` shows single settings.
+            A config is a TOML file, in which `log.level` is the key `level` in the table `[log]`. \
+            Its variable, `QUORATE_LOG_LEVEL`, overrides the file; `--set key=value` \
+            overrides both. Settings of parts that are not chosen have no effect. \
+            `quorate config check FILE` finds mistakes, and `quorate config keys PREFIX` shows \
+            single settings.
 
-            | type | is written |
-            |---|---|
-            | number | `42` |
-            | duration | a whole number with `ms`, `s`, `m` or `h`: `"250ms"` |
-            | size | a whole number of bytes, or with `KiB`, `MiB` or `GiB`: `"64MiB"` |
-            | text | `"text"` |
-            | path | `"tls/ca.crt"` |
+            Numbers are whole, except shares, and ranges include their bounds. Durations take \
+            `ms`, `s`, `m` or `h`: `"250ms"`. Sizes are bytes, or take `KiB`, `MiB` or `GiB`.
 
-            In the file, a relative path is relative to the file, so a cluster's folder can be moved \
-            and copied. In environment variables and after `--set`, it is relative to the working \
-            directory. Files of nodes that an earlier version kept in the working directory are used \
+            Paths in the file are relative to the file; others are relative to the working \
+            directory. Data that an earlier version kept in the working directory is used \
             there, with a warning, unless the config has the line \
-            `# Paths are relative to this file`. Configs of [other programs](OTHER_CONFIGS.md) are \
-            read too.
-
-            Bounds are allowed values, too.
+            `# Paths are relative to this file`.
             """;
 
     private static final String MEMBERS =
@@ -50,16 +39,19 @@ public final class ConfigReference {
 
             ## cluster.members
 
-            A table for each member, under `[[cluster.members]]`. They can be set in the file \
-            alone. The cluster starts with these members; afterwards it keeps its members \
-            itself, and `quorate cluster` changes them.
+            The file has a table `[[cluster.members]]` for each initial member. Afterwards, \
+            `quorate cluster` changes the members.
 
-            | key | takes | default | what it is |
+            | key | takes | default | meaning |
             |---|---|---|---|
             """;
 
     private final ConfigSchema schema = new ConfigSchema();
     private final Map<String, String> names = new LinkedHashMap<>();
+
+    /** For each declaration, the table that describes it. */
+    private final Map<List<String>, String> tables = new LinkedHashMap<>();
+
     private final StringBuilder page = new StringBuilder(HEAD);
 
     /** Reads the declarations of everything on the class path. */
@@ -90,7 +82,7 @@ public final class ConfigReference {
             String group = key.substring(0, key.indexOf('.') + 1);
             List<Setting> own = startingWith(group, left);
             left.removeAll(own);
-            page.append("\n## ").append(group, 0, group.length() - 1).append("\n\n");
+            page.append("\n## ").append(group, 0, group.length() - 1).append("\n");
             table(own);
             if (group.equals("cluster.")) {
                 members();
@@ -99,11 +91,7 @@ public final class ConfigReference {
         parts.forEach(
                 (heading, own) -> {
                     page.append(heading);
-                    if (own.isEmpty()) {
-                        page.append("It has no settings.\n");
-                    } else {
-                        table(own);
-                    }
+                    table(own);
                 });
         return page.toString();
     }
@@ -121,15 +109,45 @@ public final class ConfigReference {
                 + provider.name()
                 + "`: "
                 + provider.description()
-                + ".\n\n";
+                + ".\n";
     }
 
+    /** A setting that several parts declare alike is described once, and named by the others. */
     private void table(List<Setting> settings) {
-        page.append("| key | takes | default | what it does |\n|---|---|---|---|\n");
+        List<Setting> own = new ArrayList<>();
+        Map<String, List<String>> shared = new LinkedHashMap<>();
         for (Setting setting : settings) {
+            String key = setting.key();
+            int dot = key.lastIndexOf('.');
+            String first =
+                    tables.putIfAbsent(
+                            List.of(
+                                    key.substring(dot),
+                                    taken(setting),
+                                    setting.defaultValue(),
+                                    setting.description()),
+                            key.substring(0, dot));
+            if (first == null) {
+                own.add(setting);
+            } else {
+                shared.computeIfAbsent(first, table -> new ArrayList<>()).add(code(key));
+            }
+        }
+        if (!own.isEmpty()) {
+            page.append("\n| key | takes | default | meaning |\n|---|---|---|---|\n");
+        }
+        for (Setting setting : own) {
             String key = setting.key();
             row(code(key) + "<br>" + code(ConfigReader.environmentName(key)), setting);
         }
+        shared.forEach(
+                (table, keys) -> {
+                    page.append("\nAs in [")
+                            .append(table)
+                            .append("](#")
+                            .append(table.replace(".", ""));
+                    page.append("): ").append(String.join(", ", keys)).append(".\n");
+                });
     }
 
     private void members() {
@@ -153,7 +171,7 @@ public final class ConfigReference {
                                         ? setting.choices().stream()
                                                 .map(ConfigReference::code)
                                                 .collect(Collectors.joining(", "))
-                                        : setting.taken());
+                                        : setting.taken().replaceFirst("^an? (.* from )?", ""));
     }
 
     private static String code(String text) {

@@ -92,7 +92,8 @@ final class ConfigSchema {
                 Setting.text(
                         ENGINE,
                         "raft",
-                        "The engine that a new cluster begins with. Later its data name the engine, and 'quorate cluster switch-engine' changes it."));
+                        "The engine of a new cluster. Later its data name the engine,"
+                                + " and 'quorate cluster switch-engine' changes it."));
         add(Setting.text(TRANSPORT, "grpc", "The transport that connects the nodes."));
         add(Setting.text(STORAGE, "wal", "The storage that keeps the engine's log."));
         add(Setting.text(STORE, "rocksdb", "The store that keeps keys and values."));
@@ -141,20 +142,14 @@ final class ConfigSchema {
                         NodeConfig.DIGEST_INTERVAL,
                         0,
                         1_000_000_000,
-                        "The number of positions after which replicas compare digests"
-                                + " of their states; 0 for never."));
+                        "The positions between two comparisons of the replicas' states;"
+                                + " 0 for never."));
         add(
                 Setting.bool(
                         FAULT_INJECTION,
                         false,
-                        "Lets every client that can reach the node simulate faults on it; for"
-                                + " tests."));
-        add(
-                Setting.path(
-                        DATA_DIR,
-                        "data",
-                        "The folder for the files of nodes; each node has its own"
-                                + " folder in it."));
+                        "Lets clients simulate faults on the node; for tests."));
+        add(Setting.path(DATA_DIR, "data", "The parent of each node's folder."));
         add(
                 Setting.text(
                         LISTEN,
@@ -214,9 +209,8 @@ final class ConfigSchema {
         add(
                 Setting.choice(
                         ROUTING,
-                        "What a node does with a call that only the leader can answer:"
-                                + " forward asks the leader, once; redirect names the leader to"
-                                + " the client.",
+                        "Whether a follower forwards calls to the leader, or names the"
+                                + " leader to the client.",
                         FORWARD,
                         "redirect"));
         add(
@@ -242,9 +236,8 @@ final class ConfigSchema {
         add(
                 Setting.choice(
                         ADMIN,
-                        "The machines from which operators may call the node. closed: none;"
-                                + " local: its own, for every process there; open: all that can"
-                                + " reach its client port. If there are users, operators also"
+                        "Who may administer the node: nobody, every process on its"
+                                + " machine, or every client. If there are users, operators also"
                                 + " need the role admin.",
                         AdminAccess.CLOSED.word(),
                         AdminAccess.LOCAL.word(),
@@ -257,23 +250,17 @@ final class ConfigSchema {
                         List.of("error", "warn", "info", "debug"),
                         0,
                         0,
-                        "The least severe level that a node logs on standard error; from"
-                                + " libraries, it logs only warnings and errors."));
-        add(
-                Setting.choice(
-                        LOG_FORMAT,
-                        "Whether a line of the log is for people, or a JSON object.",
-                        "text",
-                        "json"));
+                        "The least severe level logged; libraries log only warnings and"
+                                + " errors."));
+        add(Setting.choice(LOG_FORMAT, "The format of log lines.", "text", "json"));
         add(
                 Setting.number(
                         LOG_LINES,
                         LogConfig.LINES_MAX,
                         0,
                         1_000_000,
-                        "The most lines of one kind that a node logs in 10 s; it counts"
-                                + " further ones, and logs their number. Lines of level debug are"
-                                + " all logged. 0 for no limit."));
+                        "The most lines of one kind in 10 s, except at level debug;"
+                                + " further ones are counted. 0 for no limit."));
         for (Part part : Part.values()) {
             for (Provider provider : part.providers().all()) {
                 addProvider(part, provider);
@@ -295,8 +282,7 @@ final class ConfigSchema {
                 Setting.text(
                         "address",
                         "",
-                        "Its address for other nodes, in the notation of the transport:"
-                                + " host:port between processes. Must be given."));
+                        "Its address for other nodes, usually host:port. Must be given."));
         addMember(
                 Setting.text(
                         "client_address",

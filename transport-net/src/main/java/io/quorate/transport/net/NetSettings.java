@@ -127,9 +127,8 @@ public record NetSettings(
                         50,
                         1,
                         60_000,
-                        "How long to wait before connecting again. It doubles with each"
-                                + " failure; the actual wait is a random part of it, at least"
-                                + " half."),
+                        "The first wait before reconnecting. It doubles with each"
+                                + " failure, and is randomly shortened by up to half."),
                 millis(
                         RECONNECT_MAX,
                         2_000,
