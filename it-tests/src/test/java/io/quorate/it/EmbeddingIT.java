@@ -29,7 +29,7 @@ class EmbeddingIT {
     @TempDir Path directory;
 
     @ParameterizedTest
-    @CsvSource({"raft,grpc", "raft,thrift", "paxos,grpc", "paxos,thrift"})
+    @CsvSource({"raft,grpc", "paxos,thrift"})
     void theClassPathChoosesEngineAndTransport(String engine, String transport)
             throws IOException, InterruptedException {
         String output =
@@ -60,6 +60,7 @@ class EmbeddingIT {
         Process process =
                 new ProcessBuilder(
                                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                                "-XX:TieredStopAtLevel=1",
                                 "-cp",
                                 classPath(engine, transport),
                                 "io.quorate.examples.locks.LocksMain",

@@ -8,10 +8,9 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** A cluster of background processes, as the README has it: up, used, hurt, mended, down. */
 @Timeout(600)
@@ -27,18 +26,17 @@ class LocalClusterIT {
         Quorate.run(directory, "down", "--dir", "cluster", "--wait", "5");
     }
 
-    @ParameterizedTest
-    @CsvSource({"raft,grpc", "paxos,thrift"})
-    void nothingIsLostWhenTheLeaderIsKilled(String engine, String transport)
-            throws IOException, InterruptedException {
+    /** {@link ManualIT} does the same with Raft over gRPC, in the tutorial. */
+    @Test
+    void nothingIsLostWhenTheLeaderIsKilled() throws IOException, InterruptedException {
         Quorate.Result up =
                 Quorate.run(
                         directory,
                         "up",
                         "--dir=cluster",
                         "--nodes=3",
-                        "--engine=" + engine,
-                        "--transport=" + transport,
+                        "--engine=paxos",
+                        "--transport=thrift",
                         "--client-port=0",
                         "--peer-port=0",
                         "--http-port=0",

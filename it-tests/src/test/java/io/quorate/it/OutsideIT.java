@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.process.UnusedPorts;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,7 +32,7 @@ class OutsideIT {
 
     @Test
     void everyBuildFileBuildsAndTestsItsProject() throws IOException, InterruptedException {
-        Path repository = repository();
+        Path repository = LinkedRepository.in(directory);
         StringBuilder modules = new StringBuilder();
         for (String project : PROJECTS) {
             copy(Quorate.root().resolve("examples").resolve(project), directory.resolve(project));
@@ -130,6 +129,12 @@ class OutsideIT {
                         .redirectErrorStream(true)
                         .redirectOutput(output.toFile());
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        // For Maven and its forks, which end before the optimizing compiler pays off.
+        builder.environment()
+                .merge(
+                        "JAVA_TOOL_OPTIONS",
+                        "-XX:TieredStopAtLevel=1",
+                        (set, own) -> set + " " + own);
         Process process = builder.start();
         try (OutputStream in = process.getOutputStream()) {
             in.write(input.getBytes(UTF_8));
@@ -141,65 +146,6 @@ class OutsideIT {
         String said = Files.readString(output);
         assertThat(process.exitValue()).as(said).isZero();
         return said;
-    }
-
-    /**
-     * A repository in the test's folder. It has the modules as they would be published, and links
-     * to the libraries that this build has.
-     */
-    private Path repository() throws IOException {
-        Path known = knownRepository();
-        Path made = Files.createDirectories(directory.resolve("repository"));
-        linkAll(known, made, "io");
-        linkAll(known.resolve("io"), Files.createDirectory(made.resolve("io")), "quorate");
-        try (Stream<Path> modules = Files.list(Quorate.root())) {
-            for (Path module : modules.toList()) {
-                if (Files.exists(module.resolve(".flattened-pom.xml"))) {
-                    publish(module, made.resolve("io/quorate"));
-                }
-            }
-        }
-        return made;
-    }
-
-    private static Path knownRepository() {
-        try {
-            Path jar =
-                    Path.of(Test.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-            // org/junit/jupiter/junit-jupiter-api/VERSION/JAR
-            return jar.getParent().getParent().getParent().getParent().getParent().getParent();
-        } catch (URISyntaxException e) {
-            throw new IllegalStateException(e);
-        }
-    }
-
-    private static void linkAll(Path from, Path to, String except) throws IOException {
-        try (Stream<Path> entries = Files.list(from)) {
-            for (Path entry : entries.toList()) {
-                String name = entry.getFileName().toString();
-                if (!name.equals(except)) {
-                    Files.createSymbolicLink(to.resolve(name), entry);
-                }
-            }
-        }
-    }
-
-    private static void publish(Path module, Path group) throws IOException {
-        String pom = Files.readString(module.resolve(".flattened-pom.xml"));
-        Matcher name =
-                Pattern.compile(
-                                "(?s)<artifactId>([^<]+)</artifactId>\\s*<version>([^<]+)</version>")
-                        .matcher(pom);
-        assertThat(name.find()).as(module.toString()).isTrue();
-        String artifact = name.group(1);
-        String version = name.group(2);
-        Path folder = Files.createDirectories(group.resolve(artifact).resolve(version));
-        String file = artifact + "-" + version;
-        Files.writeString(folder.resolve(file + ".pom"), pom);
-        Path jar = module.resolve("target").resolve(file + ".jar");
-        if (Files.exists(jar)) {
-            Files.createSymbolicLink(folder.resolve(file + ".jar"), jar);
-        }
     }
 
     private static void copy(Path from, Path to) throws IOException {
