@@ -16,6 +16,7 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <it.excluded>**/*SoakIT.java</it.excluded>
   </properties>
 
   <dependencies>
@@ -115,6 +116,11 @@
       </exclusions>
     </dependency>
     <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit</artifactId>
       <scope>test</scope>
@@ -150,6 +156,13 @@
     <plugins>
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <!-- The long tests begin first, so both forks end at about the same time. -->
+          <runOrder>reversealphabetical</runOrder>
+          <excludes>
+            <exclude>${it.excluded}</exclude>
+          </excludes>
+        </configuration>
         <executions>
           <execution>
             <goals>
@@ -161,4 +174,13 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>soak</id>
+      <properties>
+        <it.excluded>none</it.excluded>
+      </properties>
+    </profile>
+  </profiles>
 </project>

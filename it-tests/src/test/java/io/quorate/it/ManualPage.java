@@ -1,13 +1,16 @@
 package io.quorate.it;
 
 import java.io.IOException;
+import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * A page of the manual with its blocks of code.
@@ -19,8 +22,8 @@ record ManualPage(String name, String text, List<Block> blocks) {
     /** Commands that the build runs; a block {@link #OUTPUT} after them is what they print. */
     static final String COMMANDS = "sh";
 
-    /** Commands for other machines, or that take minutes: the build looks at their words alone. */
-    static final String BY_HAND = "sh by-hand";
+    /** Commands that take minutes: every build parses them, and {@link ManualSoakIT} runs them. */
+    static final String SLOW = "sh slow";
 
     static final String OUTPUT = "text";
 
@@ -40,18 +43,36 @@ record ManualPage(String name, String text, List<Block> blocks) {
         }
     }
 
-    /** README.md and the other pages for users and developers, except those of single modules. */
+    /** README.md and the other pages for users, without guides and those of single modules. */
     static List<ManualPage> all() throws IOException {
+        return ofProject().stream().filter(page -> page.name.matches("(docs/)?[^/]+")).toList();
+    }
+
+    /** Every Markdown file. */
+    static List<ManualPage> ofProject() throws IOException {
         List<ManualPage> pages = new ArrayList<>();
-        for (String folder : List.of("", "docs")) {
-            try (Stream<Path> files = Files.list(Quorate.root().resolve(folder))) {
-                for (Path file : files.sorted().toList()) {
-                    if (file.toString().endsWith(".md")) {
-                        pages.add(read(Quorate.root().relativize(file).toString()));
+        Files.walkFileTree(
+                Quorate.root(),
+                new SimpleFileVisitor<>() {
+                    @Override
+                    public FileVisitResult preVisitDirectory(
+                            Path folder, BasicFileAttributes facts) {
+                        // Files come and go there while tests run.
+                        return folder.endsWith("target") || folder.endsWith(".git")
+                                ? FileVisitResult.SKIP_SUBTREE
+                                : FileVisitResult.CONTINUE;
                     }
-                }
-            }
-        }
+
+                    @Override
+                    public FileVisitResult visitFile(Path file, BasicFileAttributes facts)
+                            throws IOException {
+                        if (file.toString().endsWith(".md")) {
+                            pages.add(read(Quorate.root().relativize(file).toString()));
+                        }
+                        return FileVisitResult.CONTINUE;
+                    }
+                });
+        pages.sort(Comparator.comparing(ManualPage::name));
         return pages;
     }
 

@@ -1,15 +1,11 @@
 package io.quorate.it;
 
+import io.quorate.process.UnusedPorts;
 import java.io.IOException;
-import java.net.BindException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
 import java.util.regex.Pattern;
 
 /**
@@ -19,8 +15,11 @@ import java.util.regex.Pattern;
  */
 record ManualPorts(int first) {
 
-    /** Where the ports of the manual begin: for clients, between nodes, for pages, for Thrift. */
-    private static final List<Integer> KINDS = List.of(50_051, 7_379, 9_400, 9_090);
+    /**
+     * Where the ports of the manual begin: for clients, between nodes, for pages, for Thrift, in
+     * examples.
+     */
+    private static final List<Integer> KINDS = List.of(50_051, 7_379, 9_400, 9_090, 7_001);
 
     /**
      * So many are mapped of each kind: one cluster takes the first ones, another the 11th to 15th.
@@ -29,7 +28,10 @@ record ManualPorts(int first) {
 
     private static final Pattern NUMBER = Pattern.compile("\\b\\d{4,5}\\b");
 
-    /** Makes clusters on these ports, as the command does with others, and is patient. */
+    /**
+     * Makes clusters on these ports, as the command does with others, and is patient. It stops a
+     * node in the foreground once that serves.
+     */
     private static final String COMMAND =
             """
             #!/usr/bin/env bash
@@ -46,6 +48,20 @@ record ManualPorts(int first) {
                 fi
                 [ "$1" = init ] || set -- "$@" --wait 300
                 ;;
+            serve)
+                case "$*" in *=standalone*)
+                    set -- "$@" --set server.listen=localhost:0 --set http.listen=localhost:0 ;;
+                esac
+                : >serve.out
+                ROOT/quorate "$@" >serve.out 2>serve.log &
+                until grep '^node .* of cluster ' serve.out; do
+                    kill -0 $! || { cat serve.log; exit 1; }
+                    sleep 0.1
+                done
+                kill $!
+                wait
+                exit
+                ;;
             kv | cluster | status)
                 command=$1
                 shift
@@ -56,34 +72,18 @@ record ManualPorts(int first) {
             """;
 
     static ManualPorts free() throws IOException {
-        Random random = new Random();
+        int count = KINDS.size() * EACH;
         while (true) {
-            int first = 20_000 + random.nextInt(100) * 100;
-            if (areFree(first, KINDS.size() * EACH)) {
-                return new ManualPorts(first);
+            List<Integer> ports = UnusedPorts.find(count);
+            if (ports.get(count - 1) - ports.get(0) == count - 1) {
+                return new ManualPorts(ports.get(0));
             }
         }
     }
 
-    private static boolean areFree(int first, int count) throws IOException {
-        List<ServerSocket> held = new ArrayList<>();
-        try {
-            for (int i = 0; i < count; i++) {
-                held.add(new ServerSocket(first + i, 1, InetAddress.getLoopbackAddress()));
-            }
-            return true;
-        } catch (BindException e) {
-            return false;
-        } finally {
-            for (ServerSocket socket : held) {
-                socket.close();
-            }
-        }
-    }
-
-    /** The text of a page with the ports of this run. */
+    /** The text of a page with the ports of this run, and this machine in place of others. */
     String ofThisRun(String text) {
-        return NUMBER.matcher(text)
+        return NUMBER.matcher(text.replace("db1,db2,db3", "127.0.0.2,127.0.0.1,127.0.0.3"))
                 .replaceAll(
                         number -> {
                             int port = Integer.parseInt(number.group());

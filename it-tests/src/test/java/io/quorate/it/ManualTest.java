@@ -3,6 +3,7 @@ package io.quorate.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
+import io.quorate.cli.CommandParser;
 import io.quorate.kv.KvEntry;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.protocol.KvToken;
@@ -35,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ManualTest {
 
     private static final Set<String> KINDS =
-            Set.of(ManualPage.COMMANDS, ManualPage.BY_HAND, "java", "toml", "");
+            Set.of(ManualPage.COMMANDS, ManualPage.SLOW, "java", "xml", "toml", "");
 
     private static final Pattern SPAN = Pattern.compile("`([^`\\n]+)`");
     private static final Pattern OPTION = Pattern.compile("(?<![\\w-])--[a-z][a-z_-]+");
@@ -48,7 +49,7 @@ class ManualTest {
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
 
     /** Options of other programs that the pages name. */
-    private static final Set<String> OF_OTHERS = Set.of("--init", "--cacert");
+    private static final Set<String> OF_OTHERS = Set.of("--init", "--cacert", "--gen");
 
     /** Pages with names that look like settings: packages, and keys of other programs. */
     private static final Set<String> NAMES_OF_OTHERS =
@@ -64,8 +65,8 @@ class ManualTest {
     }
 
     @Test
-    void everyBlockIsOfAKnownKind() {
-        for (ManualPage page : pages) {
+    void everyBlockIsOfAKnownKind() throws IOException {
+        for (ManualPage page : ManualPage.ofProject()) {
             assertThat(page.blocks())
                     .allSatisfy(block -> assertThat(block.kind()).as("" + block).isIn(KINDS));
             assertThat(page.prose().lines().filter(line -> line.startsWith("    ")))
@@ -74,23 +75,39 @@ class ManualTest {
         }
     }
 
-    /** Those that the build runs show it by themselves. */
     @Test
-    void everyCommandByHandExists() throws IOException {
-        String options = String.join("\n", manual().values());
-        for (ManualPage page : pages) {
-            for (ManualPage.Block block : page.ofKind(ManualPage.BY_HAND)) {
+    void everySlowCommandIsParsed() throws IOException {
+        for (ManualPage page : ManualPage.ofProject()) {
+            for (ManualPage.Block block : page.ofKind(ManualPage.SLOW)) {
                 for (String line : block.code().lines().toList()) {
-                    String program = line.split(" ", 2)[0];
+                    List<String> words = List.of(line.replaceAll(" +[#>] .*", "").split(" +", -1));
+                    String program = words.get(0);
                     if (program.endsWith("quorate")) {
-                        assertUnderstood(block, line);
+                        assertThat(CommandParser.mistake(words.subList(1, words.size())))
+                                .as("%s: %s", block, line)
+                                .isEmpty();
                     } else if (program.startsWith("./")) {
                         assertThat(Quorate.root().resolve(program)).isExecutable();
                     } else {
-                        assertThat(program).as("%s: %s", block, line).isEqualTo("mvn");
+                        assertThat(program)
+                                .as("%s: %s", block, line)
+                                .isIn("mvn", "cd", "export", "printf");
                     }
                 }
             }
+        }
+    }
+
+    @Test
+    void theParserFindsMistakes() {
+        assertThat(CommandParser.mistake(List.of("sim", "--seeds", "many"))).isPresent();
+        assertThat(CommandParser.mistake(List.of("bench", "sever"))).isPresent();
+    }
+
+    @Test
+    void everyCommandInProseExists() throws IOException {
+        String options = String.join("\n", manual().values());
+        for (ManualPage page : ManualPage.ofProject()) {
             for (MatchResult span : SPAN.matcher(page.prose()).results().toList()) {
                 if (span.group(1).matches("(\\./)?quorate [a-z].*")) {
                     assertUnderstood(page.name(), span.group(1));
@@ -259,8 +276,9 @@ class ManualTest {
     @Test
     void everyLinkLeadsToAHeading() throws IOException {
         List<String> broken = new ArrayList<>();
-        for (Path file : markdownFiles()) {
-            for (MatchResult link : LINK.matcher(Files.readString(file)).results().toList()) {
+        for (ManualPage page : ManualPage.ofProject()) {
+            Path file = Quorate.root().resolve(page.name());
+            for (MatchResult link : LINK.matcher(page.text()).results().toList()) {
                 Path target = link.group(1).isEmpty() ? file : file.resolveSibling(link.group(1));
                 if (!Files.exists(target)
                         || (link.group(2) != null && !anchors(target).contains(link.group(2)))) {
@@ -269,14 +287,6 @@ class ManualTest {
             }
         }
         assertThat(broken).isEmpty();
-    }
-
-    private static List<Path> markdownFiles() throws IOException {
-        try (Stream<Path> files = Files.walk(Quorate.root())) {
-            return files.filter(file -> file.toString().endsWith(".md"))
-                    .filter(file -> !file.toString().contains("/target/"))
-                    .toList();
-        }
     }
 
     /** The anchors that a browser finds: headings in small letters, with hyphens for blanks. */

@@ -1,0 +1,24 @@
+package io.quorate.cli;
+
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine;
+
+/** The parser of the {@code quorate} command, for tests outside its package. It runs nothing. */
+public final class CommandParser {
+
+    private CommandParser() {}
+
+    /** Why the arguments are refused, if they are. */
+    public static Optional<String> mistake(List<String> arguments) {
+        PrintWriter unread = new PrintWriter(Writer.nullWriter());
+        try {
+            Main.withAll(unread, unread).parseArgs(arguments.toArray(String[]::new));
+            return Optional.empty();
+        } catch (CommandLine.ParameterException e) {
+            return Optional.of(e.toString());
+        }
+    }
+}

@@ -1,0 +1,142 @@
+package io.quorate.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Runs commands of the manual, word for word. One shell runs the blocks of a page in order, and
+ * each has to succeed. If a {@code text} block follows, it has to be all that they print, apart
+ * from {@link #VARIES what differs each time}; a line {@code …} stands for any others.
+ */
+final class ManualShell {
+
+    /** What stands in the place of this test's folder in the pages. */
+    private static final String HOME = "/home/you/quorate";
+
+    private static final String MARK = "---- block ";
+
+    /** Ports, times, sizes, versions, processes, and which node leads. */
+    private static final List<Pattern> VARIES =
+            List.of(
+                    Pattern.compile("(?<=localhost:)\\d+"),
+                    Pattern.compile(
+                            "\\b\\d+(\\.\\d+)? (ms|s|[KMG]?i?B|bytes|positions|records)\\b"),
+                    Pattern.compile("(?<=, token )\\d+"),
+                    Pattern.compile(
+                            "(?<=\\b([vV]ersion|position|positions|records|to|epochs) )\\d+"),
+                    Pattern.compile("\\b\\d+\\.\\d+\\.\\d+(-SNAPSHOT)?"),
+                    Pattern.compile("(?<=\\bnode[ -])\\d|^\\d( \\d+)?(?= )"),
+                    Pattern.compile("^\\d+(?= (put|delete) )|(?<=\"version\":)\\d+"),
+                    Pattern.compile("leader|follower|, leads"));
+
+    private final Path directory;
+    private final Duration patience;
+    private final Map<String, String> environment;
+    private final ManualPorts ports;
+
+    /**
+     * @param patience how long the commands of one page may take
+     * @param environment further variables for them
+     */
+    ManualShell(Path directory, Duration patience, Map<String, String> environment)
+            throws IOException {
+        this.directory = directory;
+        this.patience = patience;
+        this.environment = environment;
+        ports = ManualPorts.free();
+        ports.writeCommand(directory.resolve("quorate"));
+    }
+
+    /** Nodes are left only where a command has failed. */
+    void stopWhatIsLeft() throws IOException, InterruptedException {
+        try (Stream<Path> files = Files.find(directory, 3, (file, facts) -> isOfANode(file))) {
+            for (Path folder :
+                    files.map(file -> file.getParent().getParent()).distinct().toList()) {
+                Quorate.run(directory, "down", "--dir", folder.toString(), "--kill");
+            }
+        }
+    }
+
+    private static boolean isOfANode(Path file) {
+        return file.toString().endsWith(".pid");
+    }
+
+    /** Blocks that print something else than the page shows, with what they print. */
+    List<String> run(String name, String kind) throws IOException, InterruptedException {
+        List<ManualPage.Block> blocks = ManualPage.read(name).ofKind(kind);
+        StringBuilder script = new StringBuilder();
+        for (ManualPage.Block block : blocks) {
+            script.append("echo '").append(MARK).append("'\n").append(block.code());
+        }
+        String said = shell(name.replace('/', '-'), script.toString());
+        String[] parts = Pattern.compile("(?m)^" + MARK + "\\n").split(said, -1);
+        assertThat(parts).as(said).hasSize(blocks.size() + 1);
+        List<String> other = new ArrayList<>();
+        for (int i = 0; i < blocks.size(); i++) {
+            if (!isShown(parts[i + 1], blocks.get(i).output())) {
+                other.add(blocks.get(i) + "\n" + blocks.get(i).code() + parts[i + 1]);
+            }
+        }
+        return other;
+    }
+
+    private static boolean isShown(String said, List<String> output) {
+        List<String> shown = neutral(output);
+        List<String> printed = neutral(said.lines().toList());
+        return shown.isEmpty()
+                || (shown.remove("…") ? printed.containsAll(shown) : printed.equals(shown));
+    }
+
+    private static List<String> neutral(List<String> lines) {
+        List<String> neutral = new ArrayList<>();
+        for (String line : lines) {
+            String text = line.replaceAll("\\s+", " ").strip().replace("./quorate ", "quorate ");
+            for (Pattern varies : VARIES) {
+                text = varies.matcher(text).replaceAll("#");
+            }
+            neutral.add(text);
+        }
+        // Nodes answer in any order.
+        Collections.sort(neutral);
+        return neutral;
+    }
+
+    /** The output of commands that succeed, with the folder of the manual. */
+    String shell(String name, String commands) throws IOException, InterruptedException {
+        Path script = directory.resolve(name + ".sh");
+        Path output = directory.resolve(name + ".out");
+        Files.writeString(script, "set -euo pipefail\n" + ports.ofThisRun(commands));
+        ProcessBuilder builder =
+                new ProcessBuilder("bash", script.toString())
+                        .directory(directory.toFile())
+                        .redirectErrorStream(true)
+                        .redirectOutput(output.toFile());
+        builder.environment()
+                .keySet()
+                .removeIf(variable -> variable.matches("QUORATE_(?!JAVA_OPTS).*"));
+        builder.environment().putAll(environment);
+        builder.environment().merge("PATH", directory.toString(), (all, own) -> own + ":" + all);
+        builder.environment().put("QUORATE_NO_BUILD", "1");
+        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        Process process = builder.start();
+        boolean ended = process.waitFor(patience.toSeconds(), TimeUnit.SECONDS);
+        if (!ended) {
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
+            process.destroyForcibly();
+        }
+        String said = Files.readString(output).replace("" + directory, HOME);
+        assertThat(ended && process.exitValue() == 0).as(said).isTrue();
+        return said;
+    }
+}
