@@ -26,7 +26,7 @@ class LocalClusterIT {
         Quorate.run(directory, "down", "--dir", "cluster", "--wait", "5");
     }
 
-    /** {@link ManualIT} does the same with Raft over gRPC, in the tutorial. */
+    /** {@link TutorialIT} does the same with Raft over gRPC. */
     @Test
     void nothingIsLostWhenTheLeaderIsKilled() throws IOException, InterruptedException {
         Quorate.Result up =

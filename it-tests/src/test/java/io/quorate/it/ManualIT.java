@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the {@code sh} blocks of all pages. */
+/** Runs the {@code sh} blocks of all pages, except those of {@link TutorialIT}. */
 @Timeout(900)
 class ManualIT {
 
@@ -48,15 +48,12 @@ class ManualIT {
 
     @Test
     void everyCommandPrintsWhatItsPageShows() throws IOException, InterruptedException {
-        List<String> other = new ArrayList<>(run("docs/TUTORIAL.md"));
-        other.addAll(run("docs/OTHER_CONFIGS.md"));
+        List<String> other = new ArrayList<>(run("docs/OTHER_CONFIGS.md"));
         // These use the cluster of the README, whose last command stops it.
-        manual.shell("up", "quorate up\ncp quorate-cluster/quorate.toml before.toml\n");
+        manual.shell("up", "quorate up\n");
         for (String page : ON_ONE_CLUSTER) {
             other.addAll(run(page));
         }
-        // A page has added a node, and removed it again.
-        manual.shell("config", "cp before.toml quorate-cluster/quorate.toml\n");
         other.addAll(run("README.md"));
         other.addAll(run("docs/SECURITY.md"));
         assertThat(String.join("\n", other)).isEmpty();
@@ -66,11 +63,7 @@ class ManualIT {
     void everyPageWithCommandsIsRun() throws IOException {
         Set<String> run = new TreeSet<>(ON_ONE_CLUSTER);
         run.addAll(
-                List.of(
-                        "README.md",
-                        "docs/OTHER_CONFIGS.md",
-                        "docs/TUTORIAL.md",
-                        "docs/SECURITY.md"));
+                List.of("README.md", "docs/OTHER_CONFIGS.md", TutorialIT.PAGE, "docs/SECURITY.md"));
         assertThat(ManualPage.ofProject())
                 .filteredOn(page -> !page.ofKind(ManualPage.COMMANDS).isEmpty())
                 .extracting(ManualPage::name)
