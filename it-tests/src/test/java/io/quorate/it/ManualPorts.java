@@ -1,7 +1,9 @@
 package io.quorate.it;
 
-import io.quorate.process.UnusedPorts;
 import java.io.IOException;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -12,8 +14,14 @@ import java.util.regex.Pattern;
  * The ports of the manual, and where they are in this run.
  *
  * @param first the first port of this run
+ * @param claim keeps other runs away from these ports until it is closed
  */
-record ManualPorts(int first) {
+record ManualPorts(int first, ServerSocket claim) {
+
+    /** Above the ports that {@code UnusedPorts} finds, and below those of outgoing connections. */
+    private static final int LOWEST = 32_000;
+
+    private static final int END = 32_768;
 
     /**
      * Where the ports of the manual begin: for clients, between nodes, for pages, for Thrift, in
@@ -73,12 +81,16 @@ record ManualPorts(int first) {
 
     static ManualPorts free() throws IOException {
         int count = KINDS.size() * EACH;
-        while (true) {
-            List<Integer> ports = UnusedPorts.find(count);
-            if (ports.get(count - 1) - ports.get(0) == count - 1) {
-                return new ManualPorts(ports.get(0));
+        for (int first = LOWEST; first + count < END; first += count + 1) {
+            try {
+                return new ManualPorts(
+                        first,
+                        new ServerSocket(first + count, 1, InetAddress.getLoopbackAddress()));
+            } catch (BindException e) {
+                // Another run has them.
             }
         }
+        throw new BindException("other runs have all ports from " + LOWEST + " on");
     }
 
     /** The text of a page with the ports of this run, and this machine in place of others. */

@@ -65,6 +65,8 @@ final class ManualShell {
                     files.map(file -> file.getParent().getParent()).distinct().toList()) {
                 Quorate.run(directory, "down", "--dir", folder.toString(), "--kill");
             }
+        } finally {
+            ports.claim().close();
         }
     }
 
