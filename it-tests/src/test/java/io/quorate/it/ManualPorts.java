@@ -7,20 +7,27 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
 import java.util.regex.Pattern;
 
 /**
  * The ports of the manual, and where they are in this run.
  *
  * @param first the first port of this run
+ * @param claim keeps other runs away from these ports until it is closed
  */
-record ManualPorts(int first) {
+record ManualPorts(int first, ServerSocket claim) {
 
-    /** Where the ports of the manual begin: for clients, between nodes, for pages, for Thrift. */
-    private static final List<Integer> KINDS = List.of(50_051, 7_379, 9_400, 9_090);
+    /** Above the ports that {@code UnusedPorts} finds, and below those of outgoing connections. */
+    private static final int LOWEST = 32_000;
+
+    private static final int END = 32_768;
+
+    /**
+     * Where the ports of the manual begin: for clients, between nodes, for pages, for Thrift, in
+     * examples.
+     */
+    private static final List<Integer> KINDS = List.of(50_051, 7_379, 9_400, 9_090, 7_001);
 
     /**
      * So many are mapped of each kind: one cluster takes the first ones, another the 11th to 15th.
@@ -29,7 +36,10 @@ record ManualPorts(int first) {
 
     private static final Pattern NUMBER = Pattern.compile("\\b\\d{4,5}\\b");
 
-    /** Makes clusters on these ports, as the command does with others, and is patient. */
+    /**
+     * Makes clusters on these ports, as the command does with others, and is patient. It stops a
+     * node in the foreground once that serves.
+     */
     private static final String COMMAND =
             """
             #!/usr/bin/env bash
@@ -46,6 +56,20 @@ record ManualPorts(int first) {
                 fi
                 [ "$1" = init ] || set -- "$@" --wait 300
                 ;;
+            serve)
+                case "$*" in *=standalone*)
+                    set -- "$@" --set server.listen=localhost:0 --set http.listen=localhost:0 ;;
+                esac
+                : >serve.out
+                ROOT/quorate "$@" >serve.out 2>serve.log &
+                until grep '^node .* of cluster ' serve.out; do
+                    kill -0 $! || { cat serve.log; exit 1; }
+                    sleep 0.1
+                done
+                kill $!
+                wait
+                exit
+                ;;
             kv | cluster | status)
                 command=$1
                 shift
@@ -56,34 +80,22 @@ record ManualPorts(int first) {
             """;
 
     static ManualPorts free() throws IOException {
-        Random random = new Random();
-        while (true) {
-            int first = 20_000 + random.nextInt(100) * 100;
-            if (areFree(first, KINDS.size() * EACH)) {
-                return new ManualPorts(first);
+        int count = KINDS.size() * EACH;
+        for (int first = LOWEST; first + count < END; first += count + 1) {
+            try {
+                return new ManualPorts(
+                        first,
+                        new ServerSocket(first + count, 1, InetAddress.getLoopbackAddress()));
+            } catch (BindException e) {
+                // Another run has them.
             }
         }
+        throw new BindException("other runs have all ports from " + LOWEST + " on");
     }
 
-    private static boolean areFree(int first, int count) throws IOException {
-        List<ServerSocket> held = new ArrayList<>();
-        try {
-            for (int i = 0; i < count; i++) {
-                held.add(new ServerSocket(first + i, 1, InetAddress.getLoopbackAddress()));
-            }
-            return true;
-        } catch (BindException e) {
-            return false;
-        } finally {
-            for (ServerSocket socket : held) {
-                socket.close();
-            }
-        }
-    }
-
-    /** The text of a page with the ports of this run. */
+    /** The text of a page with the ports of this run, and this machine in place of others. */
     String ofThisRun(String text) {
-        return NUMBER.matcher(text)
+        return NUMBER.matcher(text.replace("db1,db2,db3", "127.0.0.2,127.0.0.1,127.0.0.3"))
                 .replaceAll(
                         number -> {
                             int port = Integer.parseInt(number.group());
