@@ -37,23 +37,30 @@ final class BriefProcess implements Runnable {
         boolean unused;
     }
 
-    private BriefProcess() {}
+    private final boolean parses;
+
+    private BriefProcess(boolean parses) {
+        this.parses = parses;
+    }
 
     static boolean isWanted() {
         return Boolean.getBoolean(BRIEF);
     }
 
-    static void begin() {
+    /** Starts the second thread; {@code parses} tells whether the command needs picocli. */
+    static void begin(boolean parses) {
         System.setProperty("java.util.logging.manager", "io.quorate.cli.NoLogs");
         // No lambda: the first one is slow, too.
-        Thread ahead = new Thread(new BriefProcess(), "start");
+        Thread ahead = new Thread(new BriefProcess(parses), "start");
         ahead.setDaemon(true);
         ahead.start();
     }
 
     @Override
     public void run() {
-        prepareAnnotations();
+        if (parses) {
+            prepareAnnotations();
+        }
         prepareMessages();
         prepareConnection();
     }

@@ -10,6 +10,7 @@ import io.quorate.cli.command.Subcommands;
 import io.quorate.cli.command.TypedName;
 import io.quorate.cli.command.UsageException;
 import io.quorate.cli.kv.KvCommandGroup;
+import io.quorate.cli.kv.PlainCall;
 import io.quorate.cli.kv.TypedKeys;
 import io.quorate.server.log.Logging;
 import io.quorate.server.node.Version;
@@ -19,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.ServiceLoader;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -80,7 +82,7 @@ public final class Main implements Runnable, Subcommands.Group {
         System.setProperty("picocli.disable.closures", "true");
         System.setProperty("picocli.converters.excludes", "java[.].*");
         if (BriefProcess.isWanted()) {
-            BriefProcess.begin();
+            BriefProcess.begin(PlainCall.of(args).isEmpty());
         }
         if (Rehearsal.isWanted()) {
             System.exit(Rehearsal.run());
@@ -116,6 +118,10 @@ public final class Main implements Runnable, Subcommands.Group {
 
     /** Runs the command, and returns its exit code. */
     public static int run(PrintWriter out, PrintWriter err, String... args) {
+        Optional<PlainCall> plain = PlainCall.of(args);
+        if (plain.isPresent()) {
+            return plain.get().run(out, err);
+        }
         CommandLine one = new CommandLine(new Main());
         if (Subcommands.addNamed(one, List.of(args))) {
             one.setCommandName(TypedName.get());

@@ -23,6 +23,7 @@ final class Rehearsal {
             List.of(
                     "kv put key value",
                     "kv get key",
+                    "kv put key value --timeout 10",
                     "kv get key other --json",
                     "kv get --prefix k",
                     "kv list",

@@ -113,7 +113,8 @@ public final class CommandRunner {
                 : Optional.empty();
     }
 
-    private static int failed(Throwable thrown, CommandLine command) {
+    /** Reports a failure, and returns the exit code. */
+    public static int failed(Throwable thrown, CommandLine command) {
         return failed(thrown, command, new Json());
     }
 

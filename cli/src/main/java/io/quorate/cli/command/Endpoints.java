@@ -1,5 +1,6 @@
 package io.quorate.cli.command;
 
+import io.quorate.api.NodeId;
 import io.quorate.cli.local.ClusterFolder;
 import io.quorate.kv.client.KvAdmin;
 import io.quorate.kv.client.KvClient;
@@ -123,6 +124,18 @@ public final class Endpoints {
         this.opened = opened;
     }
 
+    /**
+     * As if only {@code --endpoints} and {@code --dir} were parsed; null for one that is absent.
+     */
+    public static Endpoints given(@Nullable String endpoints, @Nullable String directory) {
+        Endpoints given = new Endpoints();
+        if (endpoints != null) {
+            given.endpoints.add(endpoints);
+        }
+        given.directory = directory == null ? null : Path.of(directory);
+        return given;
+    }
+
     /** The options of a line of a shell that was opened with these. */
     public Endpoints ofLine() {
         return new Endpoints(this);
@@ -201,6 +214,15 @@ public final class Endpoints {
         boolean isNamed =
                 !endpoints.isEmpty() || System.getenv().containsKey(ClusterFolder.OTHER_VARIABLE);
         return isNamed ? Optional.empty() : Optional.of("quorate up" + again());
+    }
+
+    /**
+     * The command that starts a node again; empty unless 'quorate up' started it, and it has ended.
+     */
+    public Optional<String> restartCommand(int node) {
+        return asked().folder()
+                .filter(folder -> folder.hasEnded(NodeId.of(node)))
+                .flatMap(folder -> startCommand());
     }
 
     /**

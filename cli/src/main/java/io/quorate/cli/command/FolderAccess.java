@@ -1,5 +1,6 @@
 package io.quorate.cli.command;
 
+import io.quorate.api.NodeId;
 import io.quorate.cli.local.ClientNote;
 import io.quorate.cli.local.ClusterFolder;
 import io.quorate.kv.protocol.KvRole;
@@ -65,6 +66,15 @@ final class FolderAccess {
         try {
             String owner = Files.getOwner(path).getName();
             return owner.equals(System.getProperty("user.name")) || owner.equals(ADMINISTRATOR);
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Whether 'quorate up' has started a node on this machine, and its process is gone. */
+    boolean hasEnded(NodeId node) {
+        try {
+            return Files.exists(folder.log(node)) && folder.process(node).isEmpty();
         } catch (IOException e) {
             return false;
         }

@@ -47,6 +47,14 @@ final class PutCommand implements Callable<Integer> {
     @Option(names = "--stdin", description = "Takes the bytes of standard input for the value.")
     private boolean stdin;
 
+    PutCommand() {}
+
+    PutCommand(KvCommandGroup kv, String key, String value) {
+        this.kv = kv;
+        this.key = key;
+        this.value = value;
+    }
+
     @Override
     public Integer call() throws IOException {
         return SingleWrite.run(kv, new KvOperation.Put(kv.columnFamily(), kv.bytes(key), value()));
