@@ -20,8 +20,15 @@ final class Footprint {
 
     private static final String RESIDENT = "VmRSS:";
 
-    /** The shortest time between two counts of keys, for which the store reads all its files. */
+    /** The usual time between two counts of keys, for which the store reads all its files. */
     private static final long COUNTED_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /**
+     * A small store is counted sooner after a change: there each key shows, and counts are cheap.
+     */
+    private static final long SMALL_COUNTED_NANOS = TimeUnit.MILLISECONDS.toNanos(900);
+
+    private static final long SMALL_KEYS = 1_000;
 
     private final KvDatabase database;
     private final Executor readers;
@@ -29,6 +36,7 @@ final class Footprint {
     private final long started;
     private final AtomicBoolean counting = new AtomicBoolean();
     private volatile long countedNanos;
+    private volatile long countedApplied;
     private volatile OptionalLong keys = OptionalLong.empty();
 
     Footprint(KvDatabase database, Executor readers, LongSupplier nanoTime) {
@@ -37,7 +45,7 @@ final class Footprint {
         this.nanoTime = nanoTime;
         this.started = nanoTime.getAsLong();
         this.countedNanos = started - COUNTED_NANOS;
-        count();
+        count(0);
     }
 
     /** Adds the known figures to a status. */
@@ -45,15 +53,18 @@ final class Footprint {
         status.setUptimeMillis(TimeUnit.NANOSECONDS.toMillis(nanoTime.getAsLong() - started));
         residentBytes().ifPresent(status::setMemoryBytes);
         keys.ifPresent(status::setKeys);
-        count();
+        count(status.getApplied());
         return status;
     }
 
     /** Counts the keys for the next status: the store may answer slowly, but a status must not. */
-    private void count() {
+    private void count(long applied) {
+        boolean isUrgent = applied != countedApplied && keys.orElse(0) < SMALL_KEYS;
+        long pause = isUrgent ? SMALL_COUNTED_NANOS : COUNTED_NANOS;
         long now = nanoTime.getAsLong();
-        if (now - countedNanos >= COUNTED_NANOS && counting.compareAndSet(false, true)) {
+        if (now - countedNanos >= pause && counting.compareAndSet(false, true)) {
             countedNanos = now;
+            countedApplied = applied;
             try {
                 readers.execute(this::ask);
             } catch (RejectedExecutionException stopping) {

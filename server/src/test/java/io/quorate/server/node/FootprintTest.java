@@ -3,6 +3,8 @@ package io.quorate.server.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.kv.KvDatabase;
+import io.quorate.kv.KvStatistics;
+import io.quorate.kv.StoreSize;
 import io.quorate.kv.v1.StatusReply;
 import java.lang.reflect.Proxy;
 import java.util.concurrent.TimeUnit;
@@ -15,7 +17,9 @@ class FootprintTest {
     private final AtomicInteger asked = new AtomicInteger();
     private final AtomicLong clock = new AtomicLong();
 
-    /** Counts the questions, and answers none. */
+    private long keys = -1;
+
+    /** Counts the questions; answers none while {@link #keys} is negative. */
     private final KvDatabase database =
             (KvDatabase)
                     Proxy.newProxyInstance(
@@ -23,7 +27,11 @@ class FootprintTest {
                             new Class<?>[] {KvDatabase.class},
                             (proxy, method, arguments) -> {
                                 asked.incrementAndGet();
-                                throw new IllegalStateException("closed");
+                                if (keys < 0) {
+                                    throw new IllegalStateException("closed");
+                                }
+                                return new KvStatistics(
+                                        0, 0, 0, 0, 0, 0, 0, new StoreSize(keys, 0), 0, 0);
                             });
 
     @Test
@@ -35,5 +43,21 @@ class FootprintTest {
             footprint.addTo(StatusReply.newBuilder());
         }
         assertThat(asked).hasValue(2);
+    }
+
+    @Test
+    void keysFollowWritesEachSecondWhileTheyAreFew() {
+        keys = 0;
+        Footprint footprint = new Footprint(database, Runnable::run, clock::get);
+        assertThat(toldASecondAfter(3, footprint)).isEqualTo(3);
+        assertThat(toldASecondAfter(5_000, footprint)).isEqualTo(5_000);
+        assertThat(toldASecondAfter(5_001, footprint)).isEqualTo(5_000);
+    }
+
+    private long toldASecondAfter(long written, Footprint footprint) {
+        keys = written;
+        clock.addAndGet(TimeUnit.SECONDS.toNanos(1));
+        footprint.addTo(StatusReply.newBuilder().setApplied(written));
+        return footprint.addTo(StatusReply.newBuilder().setApplied(written)).getKeys();
     }
 }
