@@ -64,7 +64,7 @@ final class NodeStatus {
                         .putAllCounters(engine.counters())
                         .setExplanation(
                                 status.leader().isEmpty() && status.health() == Health.RUNNING
-                                        ? engine.explain() + unreachable(links)
+                                        ? engine.explain() + unreachable(links, status)
                                         : engine.explain());
         status.membership().members().forEach(member -> reply.addMembers(member(member, status)));
         links.forEach(link -> reply.addLinks(link(link)));
@@ -84,10 +84,11 @@ final class NodeStatus {
     }
 
     /** Without a leader, the problems of connections matter most. */
-    private static String unreachable(List<PeerLink> links) {
+    private static String unreachable(List<PeerLink> links, EngineStatus status) {
         StringBuilder text = new StringBuilder();
         for (PeerLink link : links) {
             link.problem()
+                    .filter(problem -> status.membership().member(link.peer()).isPresent())
                     .ifPresent(
                             problem ->
                                     text.append("; no connection to node ")

@@ -294,7 +294,11 @@ final class OutboundConnection extends ClientCall.Listener<Beat> {
         while (cause.getCause() != null) {
             cause = cause.getCause();
         }
-        String text = cause.getMessage();
-        return "cannot reach " + link.address() + ": " + (text == null ? cause.toString() : text);
+        // Netty's native sockets begin with their own call: "finishConnect(..) failed with ...: ".
+        String text = cause.getMessage() == null ? cause.toString() : cause.getMessage();
+        return "cannot reach "
+                + link.address()
+                + ": "
+                + text.replaceFirst("^\\w+\\(\\.\\.\\)[^:]*: ", "");
     }
 }
