@@ -418,6 +418,9 @@ struct StatusReply {
   46: string engine_change
   // The engine that the node's config names; its data may name another.
   47: string configured_engine
+  // How far its clock is ahead of those of most nodes, or behind them; 0 unless it is wrong.
+  48: i64 clock_ahead_millis
+  49: i64 clock_behind_millis
 }
 
 struct SetFaultRequest {

@@ -49,7 +49,9 @@ final class Assessment {
                         Optional.empty(),
                         only.getDiskFull(),
                         OptionalLong.of(0),
-                        OptionalLong.empty());
+                        OptionalLong.empty(),
+                        runs ? STANDALONE : "",
+                        0);
         if (!runs) {
             return new ClusterVerdict(State.NO_QUORUM, 0, List.of(node), OptionalInt.empty());
         }
@@ -57,7 +59,7 @@ final class Assessment {
                 only.getDiskFull() ? State.READ_ONLY : State.HEALTHY,
                 only.getNode(),
                 List.of(node),
-                OptionalInt.of(0));
+                only.getDiskFull() ? OptionalInt.empty() : OptionalInt.of(0));
     }
 
     private ClusterVerdict replicated(StatusReply informed) {
@@ -76,11 +78,14 @@ final class Assessment {
             State state = rule.canElect(up) ? State.NO_LEADER : State.NO_QUORUM;
             return new ClusterVerdict(state, 0, nodes, OptionalInt.empty());
         }
+        State state = served(nodes);
         return new ClusterVerdict(
-                served(nodes),
+                state,
                 leader,
                 nodes,
-                told.isPresent() ? OptionalInt.of(rule.bearableLosses(up)) : OptionalInt.empty());
+                told.isPresent() && state.serves()
+                        ? OptionalInt.of(rule.bearableLosses(up))
+                        : OptionalInt.empty());
     }
 
     private static State served(List<NodeVerdict> nodes) {

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * Judges one member of a cluster. If the member answers, its own status counts, unless the leader
@@ -17,6 +18,10 @@ import java.util.OptionalLong;
 final class NodeAssessment {
 
     private static final String STARTING = "starting";
+
+    /** What the engines call the steps of an election. */
+    private static final Set<String> ELECTING =
+            Set.of("pre-candidate", "candidate", "probing", "preparing");
 
     /** The silence after which a member is down, if a node's status does not name its own limit. */
     private static final long DOWN_AFTER_MILLIS = 5_000;
@@ -44,7 +49,20 @@ final class NodeAssessment {
                 condition == Condition.DOWN ? lostAt() : Optional.empty(),
                 own.filter(StatusReply::getDiskFull).isPresent(),
                 own.map(this::lag).orElseGet(this::lagWhenLost),
-                optional(replies.sinceContact(node)));
+                optional(replies.sinceContact(node)),
+                own.filter(reply -> condition == Condition.UP).map(NodeAssessment::role).orElse(""),
+                own.map(reply -> reply.getClockAheadMillis() - reply.getClockBehindMillis())
+                        .orElse(0L));
+    }
+
+    private static String role(StatusReply reply) {
+        return elects(reply) ? "electing" : reply.getRole();
+    }
+
+    /** Between two attempts, a voter without a leader calls itself a follower. */
+    private static boolean elects(StatusReply reply) {
+        return ELECTING.contains(reply.getRole())
+                || (reply.getLeader() == 0 && reply.getRole().equals("follower"));
     }
 
     private static OptionalLong optional(Optional<Long> value) {
@@ -83,10 +101,12 @@ final class NodeAssessment {
 
     /**
      * Connections to a machine without power stay open for long, so a leader that hears nothing is
-     * right.
+     * right. So is a node that finds no leader, since it calls on all others.
      */
     private Condition unheard() {
-        boolean silent = leader.filter(known -> !heardLately(known)).isPresent();
+        Optional<StatusReply> caller =
+                leader.or(() -> replies.informed().filter(NodeAssessment::elects));
+        boolean silent = caller.filter(known -> !heardLately(known)).isPresent();
         boolean linked = replies.linksTo(node).anyMatch(LinkStatus::getConnected);
         return linked && !silent ? Condition.UNREACHED : Condition.DOWN;
     }

@@ -15,6 +15,9 @@ import java.util.OptionalLong;
  * @param lag the number of committed positions that it has not applied; for a node that is down,
  *     the number that it does not have, which grows with each write; empty if unknown
  * @param sinceContactMillis how long ago another node heard of it; empty if not known
+ * @param role what it does, in the same words for all engines; empty unless it answers and is up
+ * @param clockAheadMillis how far its clock is ahead of most, negative if behind; 0 unless it is
+ *     wrong
  */
 public record NodeVerdict(
         int node,
@@ -23,12 +26,22 @@ public record NodeVerdict(
         Optional<Instant> since,
         boolean diskFull,
         OptionalLong lag,
-        OptionalLong sinceContactMillis) {
+        OptionalLong sinceContactMillis,
+        String role,
+        long clockAheadMillis) {
 
     /** The same with another time of its loss. */
     public NodeVerdict lostAt(Instant time) {
         return new NodeVerdict(
-                node, votes, condition, Optional.of(time), diskFull, lag, sinceContactMillis);
+                node,
+                votes,
+                condition,
+                Optional.of(time),
+                diskFull,
+                lag,
+                sinceContactMillis,
+                role,
+                clockAheadMillis);
     }
 
     /** Whether a node takes part in its cluster. */

@@ -68,6 +68,15 @@ final class VerdictText {
         if (node.diskFull()) {
             reasons.add("the disk of " + name + " is full");
         }
+        long ahead = node.clockAheadMillis();
+        if (ahead != 0) {
+            reasons.add(
+                    "the clock of "
+                            + name
+                            + " is "
+                            + Math.round(Math.abs(ahead) / 1e3)
+                            + (ahead > 0 ? " s ahead" : " s behind"));
+        }
     }
 
     /** A node without replicas has no loss to spare by design. */

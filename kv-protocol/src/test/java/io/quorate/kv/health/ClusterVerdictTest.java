@@ -190,6 +190,8 @@ class ClusterVerdictTest {
                         "degraded: 3 of 3 nodes; the disk of node 2 is full; the cluster survives 1 more loss");
         cluster.with(3, reply -> reply.setDiskFull(true));
         assertThat(cluster.verdict().state()).isEqualTo(State.READ_ONLY);
+        assertThat(cluster.text()).endsWith("the disk of node 3 is full");
+        assertThat(cluster.verdict().bearableLosses()).isEmpty();
     }
 
     @Test
@@ -219,5 +221,31 @@ class ClusterVerdictTest {
         ClusterVerdict verdict = ClusterVerdict.of(List.of(), FakeCluster.NOW);
         assertThat(verdict.state()).isEqualTo(State.UNREACHED);
         assertThat(verdict.text(String::valueOf)).isEqualTo("not reached: no node answers");
+    }
+
+    @Test
+    void wrongClocksAreNamed() {
+        assertThat(three().with(2, reply -> reply.setClockAheadMillis(59_990)).text())
+                .isEqualTo("healthy: 3 of 3 nodes; the clock of node 2 is 60 s ahead");
+        assertThat(three().with(3, reply -> reply.setClockBehindMillis(20_000)).text())
+                .endsWith("the clock of node 3 is 20 s behind");
+    }
+
+    @Test
+    void nodesThatHangAreDownWhenAnElectionHearsNothingOfThem() {
+        for (String step :
+                List.of("pre-candidate", "candidate", "probing", "preparing", "follower")) {
+            FakeCluster cluster = three().unreached(1).unreached(2);
+            cluster.with(
+                    3,
+                    last -> {
+                        last.getMembersBuilder(0).setSinceContactMillis(7_000);
+                        return last.setLeader(0).setRole(step);
+                    });
+            assertThat(cluster.verdict().state()).isEqualTo(State.NO_QUORUM);
+            assertThat(cluster.verdict().nodes())
+                    .extracting(NodeVerdict::role)
+                    .containsExactly("", "", "electing");
+        }
     }
 }

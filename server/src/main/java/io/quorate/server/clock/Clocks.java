@@ -8,6 +8,7 @@ import io.quorate.api.EnvelopeListener;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Transport;
+import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.thread.DaemonThreads;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -73,6 +74,13 @@ public final class Clocks implements AutoCloseable {
     /** How far this node's clock is ahead of most; empty if too few are known. */
     public OptionalLong aheadMillis() {
         return readings.aheadMillis();
+    }
+
+    /** Adds to a status how far this node's clock is off, if it is wrong. */
+    public StatusReply.Builder addTo(StatusReply.Builder status) {
+        long ahead = aheadMillis().orElse(0);
+        return status.setClockAheadMillis(ahead > WRONG_MILLIS ? ahead : 0)
+                .setClockBehindMillis(-ahead > WRONG_MILLIS ? -ahead : 0);
     }
 
     /** The complaint about this node's clock; empty if it is right. */

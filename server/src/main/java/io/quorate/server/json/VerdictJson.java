@@ -40,7 +40,9 @@ public final class VerdictJson {
                 .put("votes", node.votes())
                 .put("condition", node.condition().word())
                 .put("sinceMillis", node.since().map(Instant::toEpochMilli).orElse(null))
+                .put("role", node.role())
                 .put("diskFull", node.diskFull())
+                .put("clockAheadMillis", node.clockAheadMillis())
                 .put("lag", orNull(node.lag()))
                 .put("sinceContactMillis", orNull(node.sinceContactMillis()));
     }

@@ -408,6 +408,7 @@ public final class Node implements AutoCloseable {
             return status.standalone(applied, isStandaloneFailed());
         }
         StatusReply.Builder reply = status.replicated(engine, transport.links());
+        context.getBean(Clocks.class).addTo(reply);
         Stream.of(
                         missingVoters().map(missing -> missing + MissingVoters.WAY_OUT),
                         context.getBean(Clocks.class).complaint())

@@ -7,6 +7,7 @@ import io.quorate.kv.health.NodeVerdict.Condition;
 import io.quorate.kv.v1.LinkStatus;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.json.Json;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,13 +45,14 @@ final class Advice {
                         .filter(node -> node.condition() == Condition.DOWN)
                         .map(NodeVerdict::node)
                         .toList();
+        List<Json> all = new ArrayList<>();
         if (verdict.state() == State.NO_QUORUM && !lost.isEmpty()) {
-            advice.put(
-                    "First open the page of node "
+            String text =
+                    "First check whether node "
                             + lost.get(0)
-                            + ": if it is up, only the network between the nodes is down, and the"
-                            + " others may serve clients.",
-                    "");
+                            + " is up: then only the network between the nodes is down, and the"
+                            + " others may serve clients.";
+            all.add(OperatorCommands.line(text, commands.of("status")).put("pageOf", lost.get(0)));
         }
         addStarts(lost);
         verdict.nodes().forEach(this::add);
@@ -63,9 +65,8 @@ final class Advice {
                     "If node " + lost.get(0) + " is lost for good, remove it, then add a new one:",
                     commands.of("cluster remove " + lost.get(0)));
         }
-        return advice.entrySet().stream()
-                .map(line -> OperatorCommands.line(line.getKey(), line.getValue()))
-                .toList();
+        advice.forEach((text, command) -> all.add(OperatorCommands.line(text, command)));
+        return all;
     }
 
     /** One command may start several nodes. */
@@ -107,6 +108,9 @@ final class Advice {
         if (node.diskFull()) {
             advice.put(
                     "Make room on the disk of " + name + "; writes begin again by themselves.", "");
+        }
+        if (node.clockAheadMillis() != 0) {
+            advice.put("Set the clock of " + name + " right.", "");
         }
     }
 

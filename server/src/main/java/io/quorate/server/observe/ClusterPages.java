@@ -36,9 +36,11 @@ final class ClusterPages {
         StatusReply own = self.status();
         List<StatusReply> replies = new ArrayList<>();
         Map<Integer, String> problems = new HashMap<>();
+        Map<Integer, String> pages = new HashMap<>();
         watch.look()
                 .forEach(
                         (id, node) -> {
+                            pages.put(id, node.page());
                             node.reply().ifPresent(replies::add);
                             node.problem().ifPresent(why -> problems.put(id, why));
                         });
@@ -49,13 +51,16 @@ final class ClusterPages {
                 .put("name", own.getCluster())
                 .put("verdict", VerdictJson.of(verdict, at -> "{" + at.toEpochMilli() + "}"))
                 .put("members", VerdictJson.members(verdict))
-                .put("nodes", nodes(own, replies, problems))
+                .put("nodes", nodes(own, replies, problems, pages))
                 .put("advice", new Advice(verdict, replies, problems, commands).all())
                 .put("commands", commands.all(verdict));
     }
 
     private List<Json> nodes(
-            StatusReply own, List<StatusReply> replies, Map<Integer, String> problems) {
+            StatusReply own,
+            List<StatusReply> replies,
+            Map<Integer, String> problems,
+            Map<Integer, String> pages) {
         List<Json> nodes = new ArrayList<>();
         if (own.getMembersList().stream().noneMatch(one -> one.getNode() == own.getNode())) {
             nodes.add(StatusJson.of(self.clientAddress(), own));
@@ -65,7 +70,10 @@ final class ClusterPages {
                     replies.stream().filter(one -> one.getNode() == member.getNode()).findFirst();
             nodes.add(
                     reply.map(told -> StatusJson.of(member.getClientAddress(), told))
-                            .orElseGet(() -> silent(member, problems.get(member.getNode()))));
+                            .orElseGet(
+                                    () ->
+                                            silent(member, problems.get(member.getNode()))
+                                                    .put("page", pages.get(member.getNode()))));
         }
         return nodes;
     }

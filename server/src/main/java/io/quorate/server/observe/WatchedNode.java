@@ -43,6 +43,7 @@ final class WatchedNode {
     private long askedNanos;
     private long askedUntilMillis;
     private boolean answers = true;
+    private String page = "";
     private @Nullable StatusReply reply;
     private @Nullable Throwable failure;
 
@@ -83,6 +84,7 @@ final class WatchedNode {
         answers = why == null;
         failure = why;
         reply = news;
+        page = news == null ? page : news.getPage();
         if (news != null && news.hasPast()) {
             remember(news.getPast());
         }
@@ -117,6 +119,11 @@ final class WatchedNode {
     /** Its last answer; empty if it did not answer the last question. */
     synchronized Optional<StatusReply> reply() {
         return Optional.ofNullable(reply);
+    }
+
+    /** The address of its page when it last answered; empty if none is known. */
+    synchronized String page() {
+        return page;
     }
 
     /** Why it did not answer the last question; empty if it did. */

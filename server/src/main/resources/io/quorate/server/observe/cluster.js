@@ -1,7 +1,7 @@
 // The verdict on the cluster, what helps, and a card for each node.
 
 import { byId, element, show, showAttribute } from "./dom.js";
-import { ago, bytes, capital, duration, newest, number, term, time, withTimes } from "./words.js";
+import { ago, bytes, capital, count, duration, newest, number, term, time, withTimes } from "./words.js";
 
 const TONES = { healthy: "good", degraded: "warn", "read-only": "bad", "no leader": "warn", "no quorum": "bad", silent: "bad" };
 const SIGNS = { good: "✓", warn: "!", bad: "✕" };
@@ -16,14 +16,14 @@ export function showVerdict(cluster) {
   showHead(state, capital(state), [element("strong", {}, cluster.name), `${served} seen from node ${cluster.asked}`], reasons.map(withTimes));
   document.title = `${SIGNS[TONES[state]]} ${capital(state)}: ${cluster.name}`;
   byId("main").removeAttribute("data-old");
-  showCommands("advice-list", cluster.advice);
+  showCommands("advice-list", cluster.advice, cluster);
   byId("advice").hidden = cluster.advice.length === 0;
-  showCommands("commands-list", cluster.commands);
+  showCommands("commands-list", cluster.commands, cluster);
 }
 
 /** The node of this page is gone; the cluster may be well. */
 export function showSilence(cluster, since, why, seenAt) {
-  const others = cluster ? cluster.nodes.filter(node => node.node !== cluster.asked && pageOf(node, cluster) !== null) : [];
+  const others = cluster ? cluster.nodes.filter(node => node.node !== cluster.asked && !node.error && pageOf(node, cluster) !== null) : [];
   const self = cluster ? `Node ${cluster.asked}` : "This node";
   showHead("silent", `${self} does not answer`, [element("strong", {}, cluster ? cluster.name : "Quorate")], [
     `since ${time(since, true)}: ${why}`,
@@ -53,10 +53,23 @@ function icon(tone) {
   return "data:image/svg+xml," + encodeURIComponent(text);
 }
 
-function showCommands(list, commands) {
-  show(byId(list), commands.map(({ text, command }) => element("li", {}, withTimes(text), command === "" ? null
-    : element("div", { class: "command" }, element("code", {}, command), element("button", { type: "button", title: `Copy: ${command}` },
-      document.body.dataset.copied === command ? "Copied" : "Copy")))));
+function showCommands(list, lines, cluster) {
+  show(byId(list), lines.map(line => {
+    const link = pageLink(cluster.nodes.find(node => node.node === line.pageOf) || {}, cluster);
+    return element("li", {}, withTimes(line.text), link && [" ", link], line.command === "" ? null : copyable(line.command));
+  }));
+}
+
+/** Each word and each item of a list has a box, so that no line breaks within an option or an address. */
+function copyable(command) {
+  const words = command.split(/( )|(?<=,)/).filter(Boolean).map(word => word === " " ? word : element("span", {}, word));
+  return element("div", { class: "command" }, element("code", {}, words),
+    element("button", { type: "button", title: `Copy: ${command}` }, document.body.dataset.copied === command ? "Copied" : "Copy"));
+}
+
+function pageLink(node, cluster) {
+  const page = pageOf(node, cluster);
+  return page && element("a", { href: page }, `Page of node ${node.node}`);
 }
 
 /**
@@ -86,14 +99,12 @@ export function showNodes(cluster) {
 
 function card(member, node, cluster) {
   const answers = node.role !== undefined;
-  const tone = member.condition === "up" ? member.diskFull ? "warn" : "good"
+  const tone = member.condition === "up" ? member.diskFull || member.clockAheadMillis !== 0 ? "warn" : "good"
     : ["down", "stopped"].includes(member.condition) ? "bad" : "warn";
   const leads = member.node === cluster.verdict.leader && node.mode !== "standalone";
   const figures = [["address", node.endpoint || "unknown"],
-    ...answers ? present(member, node, leads) : absent(member)];
-  const page = pageOf(node, cluster);
-  const place = member.node === cluster.asked ? "the node of this page"
-    : page !== null ? element("a", { href: page }, `Page of node ${member.node}`) : null;
+    ...answers ? present(member, node, cluster.verdict.leader) : absent(member)];
+  const place = member.node === cluster.asked ? "the node of this page" : answers ? pageLink(node, cluster) : null;
   return element("li", { class: leads ? "node leads" : "node", "data-tone": tone },
     element("h3", {}, `Node ${member.node}`, element("span", { class: "role" }, role(member, node, leads))),
     element("p", { class: "condition" }, condition(member, node)),
@@ -103,23 +114,26 @@ function card(member, node, cluster) {
 
 function role(member, node, leads) {
   // Without a quorum, the last leader still takes itself for one for a moment.
-  const own = member.condition === "up" && !node.leading ? node.role || "" : "";
+  const own = node.leading ? "" : member.role;
   return leads ? "leader" : !member.votes ? "learner" : own;
 }
 
 function condition(member, node) {
   const since = member.sinceMillis === null ? "" : ` since ${time(member.sinceMillis)}`;
   const up = node.uptimeMillis ? `up for ${duration(node.uptimeMillis)}` : "up";
-  return (member.condition === "up" ? up : member.condition + since) + (member.diskFull ? ", disk full" : "");
+  return (member.condition === "up" ? up : member.condition + since) + (member.diskFull ? ", disk full" : "")
+    + (member.clockAheadMillis === 0 ? "" : ", clock wrong");
 }
 
-const behind = member => member.lag === 0 ? "nothing" : number(member.lag);
+const behind = member => member.lag === 0 ? "nothing" : count(member.lag, "position");
 
-function present(member, node, leads) {
+function present(member, node, leader) {
   const free = node.diskSize > 0 ? `, ${bytes(node.diskFree)} free` : "";
   const inCluster = [
-    leads ? ["term", term(node.epoch, node)] : ["behind", behind(member)],
-    ["last contact", ago(member.sinceContactMillis)],
+    // Without a leader, nobody knows how far the cluster has come.
+    leader === member.node || leader === 0 ? ["term", term(node.epoch, node)] : ["behind", behind(member)],
+    // It has just answered; only for one that is cut off does the contact with the others matter.
+    ["last contact", ago(member.condition === "cut off" ? member.sinceContactMillis : 0)],
     ["engine", node.engine + (STEPS[node.engineChange] || "")]];
   return [
     ...node.mode === "standalone" ? [] : inCluster,
@@ -134,7 +148,7 @@ function absent(member) {
   if (member.sinceContactMillis !== null) {
     figures.push(["last contact", ago(member.sinceContactMillis)]);
   }
-  if (member.lag !== null) {
+  if (member.lag > 0) {
     figures.push(["behind", behind(member)]);
   }
   return figures;

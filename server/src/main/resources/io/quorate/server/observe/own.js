@@ -1,7 +1,7 @@
 // What only the node of this page tells: its own words, its figures, its links.
 
 import { byId, element, show } from "./dom.js";
-import { bytes, capital, duration, number } from "./words.js";
+import { bytes, capital, count, duration, number } from "./words.js";
 
 export function showOwn(node) {
   const parts = node.mode === "standalone" ? { store: node.store }
@@ -24,8 +24,8 @@ function link(to) {
   const state = to.connected
     ? element("span", { class: "good" }, to.roundTripNanos === 0 ? "connected" : `round trip ${(to.roundTripNanos / 1e6).toFixed(2)} ms`)
     : element("span", { class: "bad" }, to.lostMillis === null ? "no connection" : `lost ${duration(to.lostMillis)} ago`);
-  const traffic = `sent ${number(to.sent)} messages, ${bytes(to.wireBytes)}; received ${number(to.received)}; `
-    + `${number(to.queued)} wait; ${number(to.dropped)} dropped; connections made: ${number(to.connects)}`;
+  const traffic = `sent ${count(to.sent, "message")}, ${bytes(to.wireBytes)}; received ${number(to.received)}; `
+    + `${number(to.queued)} waiting; ${number(to.dropped)} dropped; connections made: ${number(to.connects)}`;
   return element("li", {}, `to node ${to.node} at ${to.address}: `, state,
     element("div", { class: "note" }, traffic),
     to.problem ? element("div", { class: "note" }, to.problem) : null);

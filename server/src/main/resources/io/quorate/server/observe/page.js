@@ -22,8 +22,14 @@ const plots = [
   ["Time of a write, ms", 1, second => ({ p50: second.writeP50, p99: second.writeP99 })],
   ["Time of a read, ms", 1, second => ({ p50: second.readP50, p99: second.readP99 })],
   ["Positions behind the leader", 10, second => Object.fromEntries(last.members
-    .map(({ node }) => [`node ${node}`, node === second.leader ? 0 : second.behind[node] ?? null]))],
+    .map(member => [`node ${member.node}`, behind(member, second)]))],
 ].map(([title, least, values]) => ({ plot: new Plot(byId("plots"), title, least, pointAt), values }));
+
+/** A node that is down has not caught up, even if nothing was written since. */
+function behind({ node, sinceMillis }, second) {
+  const positions = node === second.leader ? 0 : second.behind[node] ?? null;
+  return positions === 0 && sinceMillis !== null && second.at >= sinceMillis ? null : positions;
+}
 
 function pointAt(time) {
   plots.forEach(({ plot }) => plot.point(time));

@@ -23,6 +23,8 @@ function roundUp(value) {
   return [1, 2, 5, 10].map(step => step * power).find(limit => limit >= value * 0.999999);
 }
 
+const colourOf = (line, index) => line.name === "failed" ? "line-bad" : `line-${index % 5 + 1}`;
+
 export class Plot {
   #svg = drawn("svg", { tabindex: 0, role: "slider", "aria-valuemin": 0 });
   #legend = element("div", { class: "legend" });
@@ -64,7 +66,7 @@ export class Plot {
     this.#drawAxes(scale);
     this.#drawLeaders(scale, times, leaders);
     lines.forEach((line, index) => {
-      const colour = `line line-${index % 5 + 1}`;
+      const colour = `line ${colourOf(line, index)}`;
       this.#svg.append(drawn("path", { d: path(line.values, times, scale), class: colour }));
       this.#svg.append(drawn("path", { d: dots(line.values, times, scale), class: `${colour} dots` }));
     });
@@ -135,11 +137,11 @@ export class Plot {
     const values = lines.map(line => [line.name, line.values[index] === null ? "–" : short(line.values[index])]);
     const when = this.#pointed === null ? "now" : time(times[index], true);
     this.#legend.replaceChildren(element("span", {}, when), ...values.map(([name, value], line) =>
-      element("span", {}, element("i", { class: `line-${line % 5 + 1}` }), `${name} ${value}`)));
+      element("span", {}, element("i", { class: colourOf(lines[line], line) }), `${name}: `, element("b", {}, value))));
     showAttribute(this.#svg, "aria-label", this.#title);
     showAttribute(this.#svg, "aria-valuemax", String(times.length - 1));
     showAttribute(this.#svg, "aria-valuenow", String(index));
-    showAttribute(this.#svg, "aria-valuetext", `${when}: ${values.map(pair => pair.join(" ")).join(", ")}`);
+    showAttribute(this.#svg, "aria-valuetext", `${when}, ${values.map(pair => pair.join(": ")).join(", ")}`);
   }
 
   #index() {

@@ -5,6 +5,9 @@ const known = value => value !== null && value !== undefined;
 
 export const number = value => known(value) ? Number(value).toLocaleString() : UNKNOWN;
 
+/** "1 position", "2 positions". */
+export const count = (value, thing) => `${number(value)} ${thing}${value === 1 ? "" : "s"}`;
+
 /** At most three digits: 1.23 k. */
 export function short(value) {
   const [factor, unit] = value >= 1e9 ? [1e9, " G"] : value >= 1e6 ? [1e6, " M"] : value >= 1e4 ? [1e3, " k"] : [1, ""];

@@ -11,6 +11,7 @@ import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
 import io.quorate.api.Transport;
+import io.quorate.kv.v1.StatusReply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +57,9 @@ class ClocksTest {
         assertThat(clocks)
                 .extracting(Clocks::aheadMillis)
                 .containsExactly(OptionalLong.of(0), OptionalLong.of(0), OptionalLong.of(-HOUR));
+        assertThat(clocks)
+                .extracting(each -> each.addTo(StatusReply.newBuilder()).getClockBehindMillis())
+                .containsExactly(0L, 0L, HOUR);
         assertThat(clocks.get(0).complaint()).isEmpty();
         assertThat(clocks.get(2).complaint().orElseThrow())
                 .startsWith("the clock of node 3 is 3600 s behind those of most nodes");

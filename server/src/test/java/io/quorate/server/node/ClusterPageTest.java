@@ -58,11 +58,14 @@ class ClusterPageTest {
                 page.press("ArrowLeft");
                 page.await(
                         PLOT_VALUE
-                                + ".includes(': writes ') && !"
+                                + ".includes(', writes: ') && !"
                                 + PLOT_VALUE
                                 + ".includes('now')");
                 page.press("Escape");
-                page.await(PLOT_VALUE + ".startsWith('now: writes ')");
+                page.await(PLOT_VALUE + ".startsWith('now, writes: ')");
+                page.await(card(asked) + ".textContent.includes('keys100')");
+                page.await(
+                        "document.querySelector('.legend .line-bad').nextSibling.data === 'failed: '");
                 fits(page, "3-of-3");
 
                 page.value(
@@ -88,6 +91,10 @@ class ClusterPageTest {
                 nodes.stop(other);
                 page.await(STATE + " === 'No quorum'");
                 page.await("document.title.startsWith('✕ No quorum')");
+                page.await("document.querySelector('#advice a').textContent.startsWith('Page of')");
+                page.await(card(asked) + ".textContent.includes('last contactjust now')");
+                page.await(
+                        "!/behindnothing|candidate/.test(document.getElementById('nodes').textContent)");
                 fits(page, "1-of-3");
                 assertThat(page.problems()).isEmpty();
 

@@ -24,7 +24,9 @@ class AdviceTest {
                         Optional.empty(),
                         false,
                         OptionalLong.empty(),
-                        OptionalLong.empty());
+                        OptionalLong.empty(),
+                        "",
+                        0);
         return new Advice(
                         new ClusterVerdict(state, 0, List.of(node), OptionalInt.empty()),
                         List.of(),
@@ -37,7 +39,8 @@ class AdviceTest {
 
     @Test
     void nodeThatIsCutOffPointsToTheOthersFirst() {
-        assertThat(first(State.NO_QUORUM, Condition.DOWN)).contains("open the page of node 3");
+        assertThat(first(State.NO_QUORUM, Condition.DOWN))
+                .contains("whether node 3 is up", "\"pageOf\":3", "quorate status");
     }
 
     @Test

@@ -35,7 +35,9 @@ class LossTimesTest {
                         Optional.of(found),
                         false,
                         OptionalLong.empty(),
-                        OptionalLong.empty());
+                        OptionalLong.empty(),
+                        "",
+                        0);
         return times.steady(new ClusterVerdict(State.DEGRADED, 1, List.of(lost), OptionalInt.of(0)))
                 .nodes()
                 .get(0)
