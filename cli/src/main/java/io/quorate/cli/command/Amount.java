@@ -11,6 +11,16 @@ public final class Amount {
 
     private Amount() {}
 
+    /** A number of things, such as {@code 1 entry} or {@code 2 entries}. */
+    public static String of(long count, String plural) {
+        return count + " " + unit(count, plural);
+    }
+
+    /** A regular plural, or its singular for a count of 1. */
+    static String unit(long count, String plural) {
+        return count == 1 ? plural.replaceFirst("ies\\b", "ys").replaceFirst("s\\b", "") : plural;
+    }
+
     /** A number of bytes, such as {@code 12 MB}. */
     public static String ofBytes(long bytes) {
         double left = bytes;
@@ -44,5 +54,10 @@ public final class Amount {
             return time.toHours() + " h";
         }
         return time.toMinutes() >= 2 ? time.toMinutes() + " min" : time.toSeconds() + " s";
+    }
+
+    /** A time in the past, such as {@code 300 ms ago} or {@code 3 min ago}. */
+    public static String ago(Duration time) {
+        return (time.toSeconds() < 1 ? time.toMillis() + " ms" : ofTime(time)) + " ago";
     }
 }

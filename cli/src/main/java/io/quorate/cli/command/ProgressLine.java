@@ -59,27 +59,35 @@ public final class ProgressLine {
         double rate = nanos <= 0 ? 0 : (done - firstDone) * 1e9 / nanos;
         String speed = rate > 0 ? String.format(Locale.ROOT, ", %,.0f/s", rate) : "";
         if (all == UNKNOWN) {
-            return String.format(Locale.ROOT, "%,d %s%s%s", done, unit, speed, note);
+            return String.format(
+                    Locale.ROOT, "%,d %s%s%s", done, Amount.unit(done, unit), speed, note);
         }
         double share = all <= 0 ? 1 : Math.min(1, Math.max(0, done / (double) all));
-        int full = (int) Math.round(share * BAR);
-        return String.format(
-                Locale.ROOT,
-                "[%s%s] %3.0f %% %,d of %,d %s%s%s",
-                "#".repeat(full),
-                ".".repeat(BAR - full),
-                share * 100,
-                done,
-                all,
-                unit,
-                speed,
-                note);
+        String figures =
+                String.format(
+                        Locale.ROOT,
+                        " %3.0f %% %,d of %,d %s%s%s",
+                        share * 100,
+                        done,
+                        all,
+                        Amount.unit(all, unit),
+                        speed,
+                        note);
+        int bar = terminal ? Math.max(0, Math.min(BAR, room() - figures.length() - 2)) : BAR;
+        int full = (int) Math.round(share * bar);
+        return "[" + "#".repeat(full) + ".".repeat(bar - full) + "]" + figures;
+    }
+
+    /** A line that wraps cannot be drawn over. */
+    private static int room() {
+        return Terminal.columns() - 1;
     }
 
     private void say(String line) {
         if (terminal) {
-            width = Math.max(width, line.length());
-            err.print("\r" + line + " ".repeat(width - line.length()));
+            String shown = line.substring(0, Math.min(line.length(), room()));
+            width = Math.max(width, shown.length());
+            err.print("\r" + shown + " ".repeat(width - shown.length()));
             err.flush();
         } else {
             err.println(line);

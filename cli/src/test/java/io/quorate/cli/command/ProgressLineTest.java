@@ -40,4 +40,10 @@ class ProgressLineTest {
         progress.end(700, 700);
         assertThat(written.toString()).endsWith("700 of 700 bytes" + System.lineSeparator());
     }
+
+    @Test
+    void theBarGivesWayToLongFigures() {
+        new ProgressLine(err, "bytes written", true).update(5_000_000_000L, 9_000_000_000L, "");
+        assertThat(written.toString()).hasSize(80).endsWith("9,000,000,000 bytes written");
+    }
 }
