@@ -206,7 +206,7 @@ final class UpCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         TreeMap<NodeId, String> endpoints = FolderOption.endpoints(config);
         List<Json> rows = new ArrayList<>();
-        Table table = new Table("node", "process", "endpoint", "log", "");
+        Table table = new Table("node", "process", "endpoint", "state");
         running.forEach(
                 (node, process) -> {
                     String state = started.contains(node) ? "started" : "was running";
@@ -215,7 +215,6 @@ final class UpCommand implements Callable<Integer> {
                             node,
                             process.pid(),
                             endpoint,
-                            folder.log(node),
                             state + (node.equals(leader) ? ", leads" : ""));
                     rows.add(
                             new Json()
@@ -238,6 +237,7 @@ final class UpCommand implements Callable<Integer> {
         }
         table.print(out);
         out.println("endpoints: " + all);
+        out.println("logs: " + folder.log(leader).getParent());
         for (Config.MemberConfig member : config.members()) {
             if (member.id().equals(leader) && !member.httpAddress().isEmpty()) {
                 out.println(

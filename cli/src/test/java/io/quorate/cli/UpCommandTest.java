@@ -68,11 +68,18 @@ class UpCommandTest {
         assertThat(again.exit()).as(again.err()).isZero();
         Cli already = Cli.run("up", "--dir", folder);
         assertThat(already.exit()).as(already.err()).isZero();
-        assertThat(already.lines()).filteredOn(line -> line.contains("was running")).hasSize(3);
+        assertThat(already.lines())
+                .filteredOn(line -> line.contains("was running"))
+                .hasSize(3)
+                .allMatch(line -> line.length() <= 80);
 
         Cli killed = Cli.run("down", "--dir", folder, "--node", "leader", "--kill");
         assertThat(killed.exit()).as(killed.err()).isZero();
         assertThat(killed.lines()).hasSize(2).last().asString().endsWith("killed");
+        assertThat(Cli.run("status", "--dir", folder).lines())
+                .last()
+                .asString()
+                .startsWith("start what is down: quorate up --dir ");
     }
 
     @Test

@@ -3,12 +3,15 @@ package io.quorate.cli.cluster;
 import io.quorate.cli.command.CommandRunner;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.Failure;
+import io.quorate.cli.command.TypedName;
+import io.quorate.kv.v1.LinkStatus;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.json.Json;
 import java.io.PrintWriter;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -56,18 +59,48 @@ final class ClusterExplainCommand implements Callable<Integer> {
         if (cluster.json()) {
             out.println(new Json().put("nodes", rows));
         } else {
-            nodes.replies().values().stream()
-                    .sorted(Comparator.comparingInt(StatusReply::getNode))
-                    .forEach(reply -> out.println(sentence(reply)));
-            nodes.failures()
-                    .forEach((endpoint, why) -> out.println("node at " + endpoint + ": " + why));
+            lines(nodes).forEach(out::println);
         }
         return ExitCode.DONE;
     }
 
-    private static String sentence(StatusReply reply) {
+    /** A line for each node, by their numbers; then the silent endpoints that no member has. */
+    static List<String> lines(NodeReplies nodes) {
+        TreeMap<Integer, List<String>> byNode = new TreeMap<>();
+        List<String> strangers = new ArrayList<>();
+        nodes.failures()
+                .forEach(
+                        (endpoint, why) -> {
+                            int node = nodes.nodeAt(endpoint);
+                            if (node == 0) {
+                                strangers.add(why.contains(endpoint) ? why : endpoint + ": " + why);
+                            } else {
+                                byNode.computeIfAbsent(node, id -> new ArrayList<>())
+                                        .add("node " + node + ": " + why);
+                            }
+                        });
+        Set<Integer> silent = Set.copyOf(byNode.keySet());
+        for (StatusReply reply : nodes.replies().values()) {
+            byNode.computeIfAbsent(reply.getNode(), id -> new ArrayList<>())
+                    .add(TypedName.in(sentence(reply, silent)));
+        }
+        List<String> lines = new ArrayList<>();
+        byNode.values().forEach(lines::addAll);
+        lines.addAll(strangers);
+        return lines;
+    }
+
+    /** Leaves out that a node cannot reach silent ones, which have their own lines. */
+    private static String sentence(StatusReply reply, Set<Integer> silent) {
         String node = "node " + reply.getNode();
         String explanation = reply.getExplanation();
+        for (LinkStatus link : reply.getLinksList()) {
+            if (silent.contains(link.getNode())) {
+                String told =
+                        "; no connection to node " + link.getNode() + ": " + link.getProblem();
+                explanation = explanation.replace(told, "");
+            }
+        }
         return explanation.startsWith(node) ? explanation : node + ": " + explanation;
     }
 }

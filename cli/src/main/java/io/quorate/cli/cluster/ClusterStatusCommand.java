@@ -54,7 +54,7 @@ final class ClusterStatusCommand implements Callable<Integer> {
         if (cluster.json()) {
             out.println(json(nodes, leader.map(Map.Entry::getValue), health));
         } else {
-            StatusText.print(out, nodes);
+            StatusText.print(out, nodes, cluster.endpoints());
         }
         return health.isPresent() ? ExitCode.DONE : ExitCode.FAILED;
     }

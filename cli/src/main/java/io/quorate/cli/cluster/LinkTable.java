@@ -6,7 +6,9 @@ import io.quorate.kv.v1.LinkStatus;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.json.StatusJson;
 import java.io.PrintWriter;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Locale;
 
 /** The links between nodes, each from both its ends. */
@@ -28,12 +30,17 @@ final class LinkTable {
                         "queued",
                         "dropped",
                         "connects");
+        List<String> problems = new ArrayList<>();
         for (StatusReply reply : replies) {
             for (LinkStatus link : reply.getLinksList()) {
+                String name = reply.getNode() + " -> " + link.getNode();
+                if (!link.getConnected() && !link.getProblem().isEmpty()) {
+                    problems.add(name + ": " + link.getProblem());
+                }
                 table.row(
-                        reply.getNode() + " -> " + link.getNode(),
+                        name,
                         link.getAddress(),
-                        state(link),
+                        link.getConnected() ? "connected" : "down",
                         roundTrip(link),
                         link.getSent(),
                         String.format(Locale.ROOT, "%.1f", StatusJson.inABatch(link)),
@@ -45,17 +52,11 @@ final class LinkTable {
             }
         }
         table.print(out, "in a batch", "connects", "queued", "received", "sent", "wire");
-    }
-
-    private static String state(LinkStatus link) {
-        if (link.getConnected()) {
-            return "connected";
-        }
-        return link.getProblem().isEmpty() ? "down" : "down: " + link.getProblem();
+        problems.forEach(out::println);
     }
 
     private static String roundTrip(LinkStatus link) {
-        return link.getRoundTripNanos() == 0
+        return !link.getConnected() || link.getRoundTripNanos() == 0
                 ? "-"
                 : String.format(Locale.ROOT, "%.2f ms", link.getRoundTripNanos() / 1e6);
     }

@@ -1,10 +1,12 @@
 package io.quorate.cli.cluster;
 
 import io.quorate.api.Member;
+import io.quorate.cli.command.Amount;
 import io.quorate.cli.command.Table;
 import io.quorate.kv.client.ClusterMembers;
 import io.quorate.server.json.Json;
 import java.io.PrintWriter;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -15,15 +17,14 @@ final class MembersText {
     private MembersText() {}
 
     static void print(PrintWriter out, ClusterMembers members) {
-        Table table =
-                new Table("node", "role", "address", "client address", "lag", "last heard of", "");
+        Table table = new Table("node", "role", "address", "client address", "lag", "heard", "");
         for (Member member : members.membership().members()) {
             table.row(
                     member.id(),
                     role(member),
                     member.address(),
                     member.clientAddress().isEmpty() ? "-" : member.clientAddress(),
-                    members.lag(member.id()).map(lag -> lag + " positions").orElse("-"),
+                    lag(members, member),
                     sinceContact(members, member),
                     isLeader(members, member) ? "leads" : "");
         }
@@ -39,14 +40,22 @@ final class MembersText {
         return members.leader().filter(member.id()::equals).isPresent();
     }
 
+    /** A leader does not know what a member has that it has not heard. */
+    private static String lag(ClusterMembers members, Member member) {
+        ClusterMembers.Progress progress = members.progress().get(member.id());
+        return progress == null || progress.sinceContactMillis() < 0
+                ? "-"
+                : members.lag(member.id()).map(String::valueOf).orElse("-");
+    }
+
     private static String sinceContact(ClusterMembers members, Member member) {
         ClusterMembers.Progress progress = members.progress().get(member.id());
         if (progress == null) {
             return "-";
         }
         return progress.sinceContactMillis() < 0
-                ? "never"
-                : progress.sinceContactMillis() + " ms ago";
+                ? "not yet"
+                : Amount.ago(Duration.ofMillis(progress.sinceContactMillis()));
     }
 
     static Json json(ClusterMembers members) {

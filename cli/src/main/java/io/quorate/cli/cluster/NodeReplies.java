@@ -10,6 +10,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /**
  * The status replies of a cluster's nodes: of the endpoints given, and of the members they list.
@@ -93,6 +95,19 @@ public record NodeReplies(TreeMap<String, StatusReply> replies, TreeMap<String, 
         if (replies.values().stream().noneMatch(known -> isSameNode(known, reply))) {
             replies.put(endpoint, reply);
         }
+    }
+
+    /**
+     * Asks those again that have answered: while another node hung, they may have noticed its loss,
+     * or elected a leader. A node that fails now keeps its reply.
+     */
+    void renew(Function<String, CompletableFuture<StatusReply>> ask) {
+        Map<String, CompletableFuture<StatusReply>> again = new TreeMap<>();
+        replies.forEach(
+                (endpoint, old) ->
+                        again.put(endpoint, ask.apply(endpoint).exceptionally(failure -> old)));
+        again.forEach(
+                (endpoint, reply) -> replies.put(endpoint, StoppedNodes.withoutRole(reply.join())));
     }
 
     /** A node may have answered at two spellings of its address. */

@@ -105,7 +105,7 @@ public final class StatusCommand implements Callable<Integer> {
         if (json) {
             out.println(json(nodes));
         } else {
-            StatusText.print(out, nodes);
+            StatusText.print(out, nodes, endpoints);
             if (links) {
                 out.println();
                 LinkTable.print(out, nodes.replies().values());

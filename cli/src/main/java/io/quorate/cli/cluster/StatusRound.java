@@ -16,9 +16,13 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Asks the given nodes for their status, and the members that these name, within one timeout. */
 final class StatusRound implements AutoCloseable {
+
+    /** Replies that are older when the last node is given up are renewed, within as long again. */
+    private static final Duration FRESH = Duration.ofSeconds(1);
 
     private final KvClientConfig config;
     private final boolean digest;
@@ -35,6 +39,7 @@ final class StatusRound implements AutoCloseable {
     }
 
     NodeReplies run() {
+        long begin = System.nanoTime();
         Set<String> next = new TreeSet<>(config.endpoints());
         boolean isEnded = false;
         while (!next.isEmpty() || !isEnded) {
@@ -49,6 +54,9 @@ final class StatusRound implements AutoCloseable {
         Set<String> missed = nodes.furtherMembers();
         missed.addAll(config.endpoints());
         nodes.failures().keySet().retainAll(missed);
+        if (!digest && !nodes.failures().isEmpty() && System.nanoTime() - begin > FRESH.toNanos()) {
+            nodes.renew(endpoint -> status(endpoint, () -> FRESH));
+        }
         return nodes;
     }
 
@@ -57,14 +65,14 @@ final class StatusRound implements AutoCloseable {
     }
 
     private CompletableFuture<Consumer<NodeReplies>> ask(String endpoint) {
-        return status(endpoint)
+        return status(endpoint, this::left)
                 .<Consumer<NodeReplies>>thenApply(reply -> nodes -> nodes.add(endpoint, reply))
                 .exceptionallyAsync(failure -> explained(endpoint, failure), StatusRound::runApart);
     }
 
-    private CompletableFuture<StatusReply> status(String endpoint) {
+    private CompletableFuture<StatusReply> status(String endpoint, Supplier<Duration> timeout) {
         try {
-            KvClient client = KvClient.create(config.onlyAt(endpoint), this::left);
+            KvClient client = KvClient.create(config.onlyAt(endpoint), timeout);
             clients.add(client);
             return client.status(digest);
         } catch (RuntimeException e) {

@@ -3,7 +3,10 @@ package io.quorate.cli.cluster;
 import io.quorate.api.Bytes;
 import io.quorate.cli.command.Amount;
 import io.quorate.cli.command.Colour;
+import io.quorate.cli.command.Endpoints;
 import io.quorate.cli.command.Table;
+import io.quorate.cli.command.Terminal;
+import io.quorate.cli.command.TypedName;
 import io.quorate.kv.health.ClusterVerdict;
 import io.quorate.kv.health.NodeVerdict;
 import io.quorate.kv.v1.StatusReply;
@@ -17,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
 
 /** A cluster for people: its verdict, then its nodes by their numbers. Fits into 80 columns. */
 final class StatusText {
@@ -45,7 +49,7 @@ final class StatusText {
     }
 
     /** Prints the clusters to which the nodes belong, mostly one. */
-    static void print(PrintWriter out, NodeReplies nodes) {
+    static void print(PrintWriter out, NodeReplies nodes, Endpoints endpoints) {
         Instant now = Instant.now();
         Map<String, Map<String, StatusReply>> clusters = nodes.clusters();
         clusters.forEach(
@@ -65,6 +69,30 @@ final class StatusText {
                                 out.println(why);
                             }
                         });
+        if (clusters.size() == 1) {
+            advice(nodes, endpoints::restartCommand, endpoints.again())
+                    .ifPresent(line -> out.println(TypedName.in(line)));
+        }
+    }
+
+    /**
+     * The command that helps; empty if all is well.
+     *
+     * @param restart the command that starts a node again, if one is known
+     * @param again the options that name the cluster
+     */
+    static Optional<String> advice(
+            NodeReplies nodes, IntFunction<Optional<String>> restart, String again) {
+        ClusterVerdict verdict = nodes.verdict();
+        if (verdict.state() == ClusterVerdict.State.HEALTHY) {
+            return Optional.empty();
+        }
+        return verdict.nodes().stream()
+                .filter(node -> node.condition() == NodeVerdict.Condition.DOWN)
+                .flatMap(node -> restart.apply(node.node()).stream())
+                .findFirst()
+                .map(command -> "start what is down: " + command)
+                .or(() -> Optional.of("see why: quorate cluster explain" + again));
     }
 
     private void print(PrintWriter out) {
@@ -84,8 +112,8 @@ final class StatusText {
             Optional<StatusReply> reply = Optional.ofNullable(replies.get(node.node()));
             table.row(
                     node.node(),
-                    role(node, reply),
-                    node.lag().isPresent() ? node.lag().getAsLong() : UNKNOWN,
+                    node.role().isEmpty() ? node.condition().word() : node.role(),
+                    lag(node),
                     heard(node, reply),
                     reply.map(StatusReply::getVersion).orElse(UNKNOWN),
                     reply.filter(StatusReply::hasDataBytes)
@@ -108,7 +136,7 @@ final class StatusText {
         StringBuilder line = new StringBuilder(word + ": " + reasons.remove(0));
         boolean first = true;
         for (String reason : reasons) {
-            if (line.length() + reason.length() + 2 > Table.COLUMNS) {
+            if (line.length() + reason.length() + 2 > Terminal.columns()) {
                 print(out, word, first, line + ";");
                 first = false;
                 line = new StringBuilder("  " + reason);
@@ -138,12 +166,6 @@ final class StatusText {
                 .format(at);
     }
 
-    private static String role(NodeVerdict node, Optional<StatusReply> reply) {
-        return node.condition() == NodeVerdict.Condition.UP
-                ? reply.map(StatusReply::getRole).orElse(node.condition().word())
-                : node.condition().word();
-    }
-
     /**
      * The time of the last contact with a node; a new leader may only know when the node was lost.
      */
@@ -151,11 +173,20 @@ final class StatusText {
         if (reply.isPresent()) {
             return "now";
         }
-        Optional<Duration> silence =
-                node.sinceContactMillis().isPresent()
-                        ? Optional.of(Duration.ofMillis(node.sinceContactMillis().getAsLong()))
-                        : node.since().map(lost -> Duration.between(lost, now));
-        return silence.map(time -> Amount.ofTime(time) + " ago").orElse(UNKNOWN);
+        if (node.sinceContactMillis().isPresent()) {
+            return Amount.ago(Duration.ofMillis(node.sinceContactMillis().getAsLong()));
+        }
+        // A node that hangs is silent for a while before its connections are given up.
+        return node.since()
+                .map(lost -> ">" + Amount.ago(Duration.between(lost, now)))
+                .orElse(UNKNOWN);
+    }
+
+    /** A node that is down has not caught up, even if nothing was written since. */
+    private static String lag(NodeVerdict node) {
+        long least = node.condition() == NodeVerdict.Condition.DOWN ? 1 : 0;
+        long lag = node.lag().orElse(-1);
+        return lag < least ? UNKNOWN : Long.toString(lag);
     }
 
     private static String digest(StatusReply reply) {

@@ -2,9 +2,15 @@ package io.quorate.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.kv.v1.LinkStatus;
 import io.quorate.kv.v1.MemberStatus;
 import io.quorate.kv.v1.StatusReply;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class NodeRepliesTest {
@@ -47,6 +53,59 @@ class NodeRepliesTest {
         nodes.replies().put("localhost:50051", first);
         nodes.replies().put("localhost:50052", first.toBuilder().setNode(2).build());
         assertThat(nodes.furtherMembers()).containsExactly("quorate-3:50051");
+    }
+
+    /** Node 2 of two, which has lost node 1. */
+    private static NodeReplies left() {
+        NodeReplies nodes = new NodeReplies(new TreeMap<>(), new TreeMap<>());
+        nodes.add(
+                "b:1",
+                StatusReply.newBuilder()
+                        .setNode(2)
+                        .setHealth("running")
+                        .setQuorum("majority")
+                        .addMembers(member(1, "a:1").toBuilder().setVotes(true))
+                        .addMembers(member(2, "b:1").toBuilder().setVotes(true))
+                        .addLinks(
+                                LinkStatus.newBuilder()
+                                        .setNode(1)
+                                        .setAddress("a:2")
+                                        .setRoundTripNanos(5_000_000)
+                                        .setProblem("refused"))
+                        .setExplanation("waits; no connection to node 1: refused; alone")
+                        .build());
+        nodes.failures().put("a:1", "no server at a:1");
+        return nodes;
+    }
+
+    @Test
+    void aDeadNodeIsExplainedOnceAndInItsPlace() {
+        assertThat(ClusterExplainCommand.lines(left()))
+                .containsExactly("node 1: no server at a:1", "node 2: waits; alone");
+    }
+
+    @Test
+    void aStartIsAdvisedOnlyWhereItHelps() {
+        assertThat(StatusText.advice(left(), node -> Optional.of("start " + node), ""))
+                .contains("start what is down: start 1");
+        assertThat(StatusText.advice(left(), node -> Optional.empty(), " --dir d"))
+                .contains("see why: quorate cluster explain --dir d");
+    }
+
+    @Test
+    void aDeadLinkHasNoRoundTripAndItsProblemBelowTheTable() {
+        StringWriter text = new StringWriter();
+        LinkTable.print(new PrintWriter(text), left().replies().values());
+        assertThat(text.toString()).containsPattern("a:2 +down +- ").contains("2 -> 1: refused");
+    }
+
+    @Test
+    void newerRepliesReplaceOldOnesAndFailuresDoNot() {
+        NodeReplies nodes = left();
+        StatusReply newer = nodes.replies().firstEntry().getValue().toBuilder().setEpoch(9).build();
+        nodes.renew(endpoint -> CompletableFuture.completedFuture(newer));
+        nodes.renew(endpoint -> CompletableFuture.failedFuture(new IllegalStateException()));
+        assertThat(nodes.replies()).containsExactly(Map.entry("b:1", newer));
     }
 
     private static MemberStatus member(int node, String address) {

@@ -55,8 +55,11 @@ class StatusCommandTest {
             cluster.stop(lost);
             Cli some = Cli.run("status", "--endpoints", there, "--timeout", "5");
             assertThat(some.exit()).isZero();
-            assertThat(some.lines()).hasSize(6).allMatch(line -> line.length() <= 80);
-            assertThat(some.lines()).endsWith("engine mock, generation 0");
+            assertThat(some.lines()).hasSize(7).allMatch(line -> line.length() <= 80);
+            assertThat(some.lines())
+                    .endsWith(
+                            "engine mock, generation 0",
+                            "see why: quorate cluster explain --endpoints " + there);
             assertThat(some.lines().get(0)).startsWith("degraded: 2 of 3 nodes; node " + lost);
             assertThat(some.lines().get(1 + lost)).matches(lost + " +down .*" + gone);
             assertThat(Cli.run("status", "--endpoints", there, "--json").json().get("verdict"))
