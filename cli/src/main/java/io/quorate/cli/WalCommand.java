@@ -6,6 +6,7 @@ import io.quorate.api.Providers;
 import io.quorate.api.RecordSummary;
 import io.quorate.api.StorageProvider;
 import io.quorate.api.StorageReport;
+import io.quorate.cli.command.Amount;
 import io.quorate.cli.command.CommandRunner;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.Table;
@@ -129,7 +130,11 @@ final class WalCommand implements Runnable {
         } else if (all) {
             print(out, report, contents);
         } else {
-            out.println("sound: " + contents.count() + " records, " + contents.bytes() + " bytes");
+            out.println(
+                    "sound: "
+                            + Amount.of(contents.count(), "records")
+                            + ", "
+                            + Amount.of(contents.bytes(), "bytes"));
         }
         return ExitCode.DONE;
     }
@@ -206,7 +211,13 @@ final class WalCommand implements Runnable {
                         + ", incarnation "
                         + report.incarnation());
         Table files = new Table("file", "bytes", "");
-        report.files().forEach(file -> files.row(file.name(), file.bytes(), file.detail()));
+        report.files()
+                .forEach(
+                        file ->
+                                files.row(
+                                        Path.of(file.name()).getFileName(),
+                                        file.bytes(),
+                                        file.detail()));
         files.print(out);
         for (StorageReport.GroupReport group : report.groups()) {
             LogContents.Span span = contents.of(group.group());

@@ -1,6 +1,7 @@
 package io.quorate.simulation;
 
 import io.quorate.api.Providers;
+import io.quorate.cli.command.Table;
 import io.quorate.server.log.Logging;
 import io.quorate.testkit.race.Contender;
 import io.quorate.testkit.race.Course;
@@ -99,10 +100,12 @@ final class CompareCommand implements Callable<Integer> {
         COURSES.forEach(
                 (name, course) -> {
                     if (only.isEmpty() || only.equals(name)) {
-                        out.println(name);
-                        contenders(course).forEach(engine -> run(course, engine, out));
+                        run(name, course, out);
                     }
                 });
+        out.println(
+                "Times in ms. pause: the longest of a run, as the median of runs; worst: of all.");
+        out.println("bytes and msgs: what the nodes send for each command.");
         return 0;
     }
 
@@ -131,28 +134,37 @@ final class CompareCommand implements Callable<Integer> {
         return contenders;
     }
 
-    private void run(Course course, Contender<?> contender, PrintWriter out) {
-        Finish finish = Race.run(course, contender, times);
-        out.printf(
-                Locale.ROOT,
-                "  %-29s ms: 50%% %6.1f, 99%% %6.1f; longest pause %6.0f, worst %6.0f;"
-                        + " done %5.1f%%; %5.0f bytes and %4.1f messages each%n",
-                contender.name(),
-                finish.latencyMillis(0.5),
-                finish.latencyMillis(0.99),
-                finish.gapMillis(0.5),
-                finish.gapMillis(1),
-                100 * finish.doneShare(),
-                finish.bytesPerCommand(),
-                finish.messagesPerCommand());
-        if (finish.replacements() > 0) {
-            out.printf(
-                    Locale.ROOT,
-                    "  %-29s all voters replaced within %.0f ms, at worst %.0f%n",
-                    "",
-                    finish.replacementMillis(0.5),
-                    finish.replacementMillis(1));
+    private void run(String name, Course course, PrintWriter out) {
+        Table table = new Table(name, "p50", "p99", "pause", "worst", "done", "bytes", "msgs");
+        List<String> notes = new ArrayList<>();
+        for (Contender<?> contender : contenders(course)) {
+            Finish finish = Race.run(course, contender, times);
+            table.row(
+                    contender.name(),
+                    tenths(finish.latencyMillis(0.5)),
+                    tenths(finish.latencyMillis(0.99)),
+                    Math.round(finish.gapMillis(0.5)),
+                    Math.round(finish.gapMillis(1)),
+                    tenths(100 * finish.doneShare()) + "%",
+                    Math.round(finish.bytesPerCommand()),
+                    tenths(finish.messagesPerCommand()));
+            if (finish.replacements() > 0) {
+                notes.add(
+                        String.format(
+                                Locale.ROOT,
+                                "%s: all voters replaced within %.0f ms, at worst %.0f",
+                                contender.name(),
+                                finish.replacementMillis(0.5),
+                                finish.replacementMillis(1)));
+            }
         }
+        table.print(out);
+        notes.forEach(out::println);
+        out.println();
         out.flush();
+    }
+
+    private static String tenths(double value) {
+        return String.format(Locale.ROOT, "%.1f", value);
     }
 }

@@ -22,6 +22,7 @@ class CompareCommandTest {
     void bothEnginesRunACourseTheSameWayEveryTime() {
         Ran ran = run("compare", "--course", "four-nodes", "--times", "1");
         assertThat(ran.exit).isZero();
+        assertThat(ran.out.lines()).allMatch(line -> line.length() <= 80);
         assertThat(ran.out).startsWith("four-nodes").contains("paxos majority", "raft ");
         assertThat(run("compare", "--course", "four-nodes", "--times", "1").out).isEqualTo(ran.out);
     }
@@ -30,8 +31,8 @@ class CompareCommandTest {
     void readsFromAQuorumGoOnWhenTheLeaderIsDead() {
         Ran ran = run("compare", "--course", "reads-without-leader", "--times", "1");
         assertThat(ran.out)
-                .containsPattern("paxos majority, quorum reads .* done 100\\.0%")
-                .doesNotContainPattern("raft .* done 100\\.0%");
+                .containsPattern("paxos majority, quorum reads .* 100\\.0%")
+                .doesNotContainPattern("raft .* 100\\.0%");
     }
 
     @Test

@@ -135,7 +135,7 @@ public final class ClusterBenchmark {
                         / 1e3;
         return String.format(
                 Locale.ROOT,
-                "%d combinations, %d workloads, %d rounds: %.0f s of measurements, and at most"
+                "combinations: %d, workloads: %d, rounds: %d; %.0f s of measurements, and at most"
                         + " %.0f s of warm-up",
                 combinations,
                 workloads,

@@ -8,6 +8,7 @@ import io.quorate.bench.failover.FailoverReport;
 import io.quorate.bench.failover.FailoverReport.Distribution;
 import io.quorate.bench.failover.FailoverReport.Summary;
 import io.quorate.bench.failover.ServerCluster;
+import io.quorate.cli.command.Amount;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.Table;
 import java.io.IOException;
@@ -172,7 +173,7 @@ final class BenchFailoverCommand implements Callable<Integer> {
             row(
                     table,
                     summary,
-                    "  the same, as a multiple of the " + what,
+                    "  in " + what + "s",
                     timeout.toMillis() + " ms",
                     summary.firstServed().dividedBy((double) timeout.toMillis()));
         }
@@ -188,8 +189,8 @@ final class BenchFailoverCommand implements Callable<Integer> {
                             + " ms, the upper bound) in "
                             + (summary.rounds() - summary.slow())
                             + " of "
-                            + summary.rounds()
-                            + " rounds; p99 is "
+                            + Amount.of(summary.rounds(), "rounds")
+                            + "; p99 is "
                             + BenchRun.number(summary.firstServed().p99() / timeout.toMillis())
                             + " election timeouts");
         }

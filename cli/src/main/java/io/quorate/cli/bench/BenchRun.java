@@ -3,6 +3,7 @@ package io.quorate.cli.bench;
 import io.quorate.bench.report.HtmlReport;
 import io.quorate.bench.report.JsonFile;
 import io.quorate.bench.report.Machine;
+import io.quorate.cli.command.Amount;
 import io.quorate.cli.command.CommandRunner;
 import io.quorate.cli.command.EndedByShutdown;
 import io.quorate.cli.command.ExitCode;
@@ -123,7 +124,7 @@ final class BenchRun {
         return "Load before: "
                 + number(machine.loadBefore())
                 + " on "
-                + machine.processors()
-                + " processors.";
+                + Amount.of(machine.processors(), "processors")
+                + ".";
     }
 }

@@ -5,6 +5,7 @@ import io.quorate.bench.transport.TransportOptions;
 import io.quorate.bench.transport.TransportReport;
 import io.quorate.bench.transport.TransportReport.Comparison;
 import io.quorate.bench.transport.TransportReport.Summary;
+import io.quorate.cli.command.Amount;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.OptionValues;
 import io.quorate.cli.command.Table;
@@ -153,8 +154,8 @@ final class BenchTransportCommand implements Callable<Integer> {
         }
         out.println(
                 "Medians over "
-                        + report.options().rounds()
-                        + " rounds; ratios by pairs within rounds, with intervals of "
+                        + Amount.of(report.options().rounds(), "rounds")
+                        + "; ratios by pairs within rounds, with intervals of "
                         + Math.round(report.options().confidence() * 100)
                         + " % confidence. "
                         + BenchRun.load(report.machine()));

@@ -5,6 +5,7 @@ import io.quorate.bench.engine.EngineReport.Breakdown;
 import io.quorate.bench.engine.EngineReport.Comparison;
 import io.quorate.bench.engine.EngineReport.Summary;
 import io.quorate.bench.engine.EngineSample;
+import io.quorate.cli.command.Amount;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.Table;
 import java.io.PrintWriter;
@@ -90,8 +91,8 @@ record EngineReportText(EngineReport report) {
         return report.comparisons().isEmpty() && rounds == 1
                 ? ""
                 : "Medians over "
-                        + rounds
-                        + " rounds; ratios by pairs within rounds, with intervals of "
+                        + Amount.of(rounds, "rounds")
+                        + "; ratios by pairs within rounds, with intervals of "
                         + Math.round(report.options().confidence() * 100)
                         + " % confidence, of combinations that differ in one part. ";
     }

@@ -2,6 +2,7 @@ package io.quorate.cli.demo;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.NodeId;
+import io.quorate.cli.command.Amount;
 import io.quorate.cli.command.ProgressLine;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientConfig;
@@ -74,7 +75,7 @@ public final class Demo {
             long leaderChanges = Math.max(0, epochsSeen.size() - 1);
             progress.accept("waiting until all replicas have applied the same");
             List<StatusReply> statuses = settle(cluster);
-            progress.accept("checking the outcome of " + options.ops() + " operations");
+            progress.accept("checking the outcome of " + Amount.of(options.ops(), "operations"));
             Findings findings = check(cluster, load);
             return report(statuses, workload.promise(), load.tally(), findings, leaderChanges);
         }
@@ -83,8 +84,8 @@ public final class Demo {
     private void start(DemoCluster cluster) {
         progress.accept(
                 "starting "
-                        + options.nodes()
-                        + " replicas: engine "
+                        + Amount.of(options.nodes(), "replicas")
+                        + ": engine "
                         + options.engine()
                         + ", transport "
                         + options.transport()
@@ -185,8 +186,7 @@ public final class Demo {
                 "killed node "
                         + dead
                         + ", the leader, after "
-                        + load.tally().ackedCount()
-                        + " operations");
+                        + Amount.of(load.tally().ackedCount(), "operations"));
         if (options.nodes() > 1) {
             NodeId next = awaitLeader(cluster, "another leader");
             progress.accept("node " + next + " leads now");

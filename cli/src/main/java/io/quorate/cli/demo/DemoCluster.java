@@ -68,8 +68,12 @@ final class DemoCluster implements AutoCloseable {
                         options.store(),
                         options.nodes());
         String toml = local.toml(directory, true) + (options.tls() ? tls(options) : "");
-        Config config =
-                LocalClusterConfig.read(directory.resolve("quorate.toml"), toml, options.sets());
+        List<String> sets = new ArrayList<>(options.sets());
+        if (options.killLeader()) {
+            // The others would warn of the loss that the demo itself causes, and tells.
+            sets.add(0, "log.level=error");
+        }
+        Config config = LocalClusterConfig.read(directory.resolve("quorate.toml"), toml, sets);
         configs.putAll(local.nodeConfigs(config));
         Logging.apply(LogConfig.of(config));
     }

@@ -1,6 +1,7 @@
 package io.quorate.cli.kv;
 
 import io.quorate.api.ReadMode;
+import io.quorate.cli.command.Amount;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.ProgressLine;
 import io.quorate.cli.tls.OwnerFiles;
@@ -72,7 +73,7 @@ final class ExportCommand implements Callable<Integer> {
         }
         progress.end(count, ProgressLine.UNKNOWN);
         if (file != null) {
-            kv.printDone(new Json().put("entries", count), count + " entries");
+            kv.printDone(new Json().put("entries", count), Amount.of(count, "entries"));
         }
         return ExitCode.DONE;
     }

@@ -1,5 +1,6 @@
 package io.quorate.cli.kv;
 
+import io.quorate.cli.command.Amount;
 import io.quorate.cli.command.CommandRunner;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.ProgressLine;
@@ -117,7 +118,7 @@ final class ImportCommand implements Callable<Integer> {
     }
 
     private int done(long count) {
-        kv.printDone(new Json().put("entries", count), count + " entries");
+        kv.printDone(new Json().put("entries", count), Amount.of(count, "entries"));
         return ExitCode.DONE;
     }
 }

@@ -1,6 +1,7 @@
 package io.quorate.cli.kv;
 
 import io.quorate.api.Bytes;
+import io.quorate.cli.command.Amount;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.server.json.Json;
 import java.util.concurrent.Callable;
@@ -29,7 +30,10 @@ final class PingCommand implements Callable<Integer> {
                             client.ping(Bytes.EMPTY).join();
                             return (System.nanoTime() - began) / 1_000;
                         });
-        kv.print(kv.json() ? new Json().put("micros", micros) : "answered in " + micros + " µs");
+        kv.print(
+                kv.json()
+                        ? new Json().put("micros", micros)
+                        : "answered in " + Amount.ofMicros(micros));
         return ExitCode.DONE;
     }
 }

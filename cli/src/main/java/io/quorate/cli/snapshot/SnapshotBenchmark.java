@@ -184,7 +184,7 @@ public final class SnapshotBenchmark {
         long told = 0;
         while (keys < wanted) {
             machine.apply(puts(FILL_BATCH, true));
-            long percent = 100 * keys / wanted;
+            long percent = Math.min(100, 100 * keys / wanted);
             if (percent >= told + 20) {
                 told = percent;
                 progress.accept("filled to " + percent + " %");
