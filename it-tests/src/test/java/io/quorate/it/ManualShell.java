@@ -26,12 +26,13 @@ final class ManualShell {
 
     private static final String MARK = "---- block ";
 
-    /** Ports, times, sizes, versions, processes, and which node leads. */
+    /** Ports, times, sizes, lags, versions, processes, and which node leads. */
     private static final List<Pattern> VARIES =
             List.of(
                     Pattern.compile("(?<=localhost:)\\d+"),
                     Pattern.compile(
                             "\\b\\d+(\\.\\d+)? (ms|s|[KMG]?i?B|bytes|positions|records)\\b"),
+                    Pattern.compile("(\\d+|-) (now|# ago|not yet)"),
                     Pattern.compile("(?<=, token )\\d+"),
                     Pattern.compile(
                             "(?<=\\b([vV]ersion|position|positions|records|to|epochs) )\\d+"),
