@@ -79,7 +79,8 @@ final class PaxosSettings {
                         1,
                         1_000_000_000,
                         "How many slots are applied between two snapshots. Fewer"
-                                + " suffice once they exceed both 64 MiB and the last snapshot."),
+                                + " suffice once they exceed both 64 MiB and the last snapshot,"
+                                + " or a quarter of that while writes pause."),
                 Setting.number(
                         KEPT,
                         10_000,

@@ -118,7 +118,8 @@ final class RaftSettings {
                         1,
                         1_000_000_000,
                         "How many entries are applied between two snapshots. Fewer"
-                                + " suffice once they exceed both 64 MiB and the last snapshot."),
+                                + " suffice once they exceed both 64 MiB and the last snapshot,"
+                                + " or a quarter of that while writes pause."),
                 Setting.number(
                         KEPT_ENTRIES,
                         10_000,

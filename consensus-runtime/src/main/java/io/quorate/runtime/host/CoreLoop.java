@@ -339,7 +339,7 @@ final class CoreLoop<M> implements Loop<M> {
             return;
         }
         requests.expire(lanes.nanoTime());
-        snapshots.onTick();
+        snapshots.onTick(lanes.nanoTime());
         for (long i = 0; i < due; i++) {
             requests.ticked();
             introductions.onTick(board.core().membership().members(), log.durableLsn());

@@ -70,6 +70,10 @@ final class SnapshotTaker {
         }
     }
 
+    boolean isBusy() {
+        return busy;
+    }
+
     @Nullable SnapshotInfo current() {
         return current;
     }

@@ -28,14 +28,6 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
 
     private static final Logger LOG = LoggerFactory.getLogger(Snapshots.class);
 
-    /**
-     * A snapshot is taken without a request of the core after this number of bytes of records, or
-     * after the size of the last snapshot, if that is larger. So the log, and the writes for
-     * snapshots, stay in proportion to the state. Records that are written while a peer fetches a
-     * snapshot do not count.
-     */
-    static final long LOG_BYTES_MAX = 64 << 20;
-
     private record AcceptedOffer(NodeId from, SnapshotInfo snapshot) {}
 
     private final EngineContext context;
@@ -49,9 +41,7 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
     private final SnapshotSender<M> sender;
     private final SnapshotReceiver receiver;
     private final List<AcceptedOffer> accepted = new ArrayList<>();
-
-    /** The size of the log when a snapshot was last requested. */
-    private long askedAtBytes;
+    private final SnapshotSchedule schedule = new SnapshotSchedule();
 
     Snapshots(
             EngineContext context,
@@ -121,7 +111,8 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
         };
     }
 
-    void onTick() {
+    void onTick(long nowNanos) {
+        schedule.onTick(nowNanos);
         sender.onTick();
         receiver.onTick();
     }
@@ -141,19 +132,21 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
         }
         accepted.forEach(offer -> receiver.accept(offer.from(), offer.snapshot()));
         accepted.clear();
+        schedule.logIs(logBytes);
         if (sender.isFetched()) {
             // A new snapshot would end the transfer, and drop the log that its receiver needs next.
-            askedAtBytes = logBytes;
+            schedule.restart();
         }
-        if (effects.snapshotWanted || logBytes - askedAtBytes > logBytesMax()) {
-            askedAtBytes = logBytes;
+        if (effects.snapshotWanted || isDue()) {
+            schedule.restart();
             taker.take(null);
         }
     }
 
-    private long logBytesMax() {
+    /** A snapshot that is being written lacks the newest records, so the next one waits for it. */
+    private boolean isDue() {
         SnapshotInfo current = taker.current();
-        return current == null ? LOG_BYTES_MAX : Math.max(LOG_BYTES_MAX, current.size());
+        return !taker.isBusy() && schedule.isDue(current == null ? 0 : current.size());
     }
 
     // ---- messages of other hosts ----

@@ -33,12 +33,15 @@ final class NativeOptions implements AutoCloseable {
      */
     private static final long DELETIONS_MAX = 4_096;
 
+    /** So is a file with this share of deletions, however few: each may free a large old value. */
+    private static final double DELETIONS_SHARE_MAX = 0.4;
+
     private final LRUCache cache;
     private final BloomFilter bloom = new BloomFilter(BLOOM_BITS_PER_KEY);
     private final SstFileManager space = watchedSpace();
     private final TablePropertiesCollectorFactory deletions =
             TablePropertiesCollectorFactory.NewCompactOnDeletionCollectorFactory(
-                    DELETIONS_MAX, DELETIONS_MAX, 0);
+                    DELETIONS_MAX, DELETIONS_MAX, DELETIONS_SHARE_MAX);
     private final ColumnFamilyOptions family;
     private final DBOptions database;
     private final WriteOptions durableWrite = new WriteOptions().setSync(true);

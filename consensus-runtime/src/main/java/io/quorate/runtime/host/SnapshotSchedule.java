@@ -1,0 +1,44 @@
+package io.quorate.runtime.host;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Decides when the size of the log calls for a snapshot: after 64 MiB of records, or after the size
+ * of the last snapshot if that is larger. So the log, and the writes for snapshots, stay in
+ * proportion to the state. A quarter is enough once writes pause, when a snapshot delays nobody.
+ */
+final class SnapshotSchedule {
+
+    private static final long LOG_BYTES_MAX = 64 << 20;
+    private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private long countedFrom;
+    private long logBytes;
+    private long bytesAtTick;
+    private long grownNanos;
+    private boolean paused;
+
+    /** Takes the size of all records so far. */
+    void logIs(long bytes) {
+        paused &= bytes == logBytes;
+        logBytes = bytes;
+    }
+
+    void onTick(long nowNanos) {
+        if (bytesAtTick != logBytes) {
+            bytesAtTick = logBytes;
+            grownNanos = nowNanos;
+        }
+        paused = nowNanos - grownNanos >= PAUSE_NANOS;
+    }
+
+    /** The records so far no longer count. */
+    void restart() {
+        countedFrom = logBytes;
+    }
+
+    boolean isDue(long lastSnapshotBytes) {
+        long limit = Math.max(LOG_BYTES_MAX, lastSnapshotBytes);
+        return logBytes - countedFrom > (paused ? limit / 4 : limit);
+    }
+}

@@ -1,0 +1,38 @@
+package io.quorate.runtime.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class SnapshotScheduleTest {
+
+    private static final long MIB = 1 << 20;
+    private static final long SECOND = 1_000_000_000;
+
+    private final SnapshotSchedule schedule = new SnapshotSchedule();
+
+    @Test
+    void theLogMayGrowBy64MibAndByTheLastSnapshot() {
+        schedule.logIs(64 * MIB);
+        assertThat(schedule.isDue(0)).isFalse();
+        schedule.logIs(65 * MIB);
+        assertThat(schedule.isDue(0)).isTrue();
+        assertThat(schedule.isDue(65 * MIB)).isFalse();
+        schedule.restart();
+        assertThat(schedule.isDue(0)).isFalse();
+    }
+
+    @Test
+    void aQuarterIsEnoughWhileWritesPause() {
+        schedule.logIs(17 * MIB);
+        schedule.onTick(5 * SECOND);
+        schedule.onTick(6 * SECOND - 1);
+        assertThat(schedule.isDue(0)).isFalse();
+        schedule.onTick(6 * SECOND);
+        schedule.logIs(17 * MIB);
+        assertThat(schedule.isDue(0)).isTrue();
+        assertThat(schedule.isDue(68 * MIB)).isFalse();
+        schedule.logIs(18 * MIB);
+        assertThat(schedule.isDue(0)).isFalse();
+    }
+}
