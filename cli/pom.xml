@@ -14,6 +14,11 @@
   <name>Quorate command</name>
   <description>The quorate command: runs, queries, changes and measures clusters.</description>
 
+  <properties>
+    <!-- Most of its tests wait for nodes. -->
+    <test.forks>3</test.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>

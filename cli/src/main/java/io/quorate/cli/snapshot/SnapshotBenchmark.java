@@ -30,6 +30,7 @@ import java.security.DigestInputStream;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +53,7 @@ public final class SnapshotBenchmark {
     private static final int FILL_BATCH = 512;
     private static final int BATCH = 32;
     private static final long PERIOD_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
-    private static final long BEFORE_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final Duration BASELINE = Duration.ofSeconds(10);
     private static final int BUFFER_BYTES = 1 << 16;
 
     /**
@@ -98,6 +99,7 @@ public final class SnapshotBenchmark {
     private final String store;
     private final long bytes;
     private final Path folder;
+    private final Duration baseline;
     private final Consumer<String> progress;
     private final Random random = new Random(1);
     private long position;
@@ -113,10 +115,17 @@ public final class SnapshotBenchmark {
      * @throws IllegalArgumentException if there is no such store
      */
     public SnapshotBenchmark(String store, long bytes, Path folder, Consumer<String> progress) {
+        this(store, bytes, folder, BASELINE, progress);
+    }
+
+    /** The same, with the time for which writes are measured before the snapshot. */
+    SnapshotBenchmark(
+            String store, long bytes, Path folder, Duration baseline, Consumer<String> progress) {
         KvStoreProvider.all().named(store);
         this.store = store;
         this.bytes = bytes;
         this.folder = folder;
+        this.baseline = baseline;
         this.progress = progress;
     }
 
@@ -146,7 +155,7 @@ public final class SnapshotBenchmark {
         fill(writing);
         progress.accept("applying without a snapshot");
         List<Double> before = new ArrayList<>();
-        long until = System.nanoTime() + BEFORE_NANOS;
+        long until = System.nanoTime() + baseline.toNanos();
         while (System.nanoTime() < until) {
             before.add(applyPaced(writing));
         }

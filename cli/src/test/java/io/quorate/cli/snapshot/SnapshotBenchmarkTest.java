@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,7 +21,8 @@ class SnapshotBenchmarkTest {
     @ValueSource(strings = {"memory", "rocksdb"})
     void snapshotThatIsTakenDuringWritesMakesAnEmptyStoreEqual(String store) throws Exception {
         SnapshotBenchmark.Result result =
-                new SnapshotBenchmark(store, 8 << 20, directory, line -> {}).run();
+                new SnapshotBenchmark(store, 8 << 20, directory, Duration.ofSeconds(1), line -> {})
+                        .run();
 
         assertThat(result.equal()).isTrue();
         assertThat(result.snapshotBytes()).isGreaterThan(8 << 20);

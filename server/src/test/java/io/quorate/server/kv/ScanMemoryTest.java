@@ -19,6 +19,7 @@ class ScanMemoryTest {
         List<String> command =
                 SameJava.command(
                         LongScan.class,
+                        "-Xms40m",
                         "-Xmx40m",
                         "-XX:MaxDirectMemorySize=32m",
                         "-XX:+ExitOnOutOfMemoryError");
