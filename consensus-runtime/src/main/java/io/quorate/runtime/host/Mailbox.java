@@ -23,7 +23,7 @@ final class Mailbox<T> {
     /**
      * A longer burst does not wait for its end: the loop lane's own thread begins to work on it.
      */
-    private static final int POSTPONED_MAX = 32;
+    private static final int POSTPONED_MAX = 128;
 
     /** Work does not wait longer than this for the end of a burst once more of it comes. */
     private static final long POSTPONED_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(1);

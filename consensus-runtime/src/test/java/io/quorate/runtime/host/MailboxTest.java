@@ -59,7 +59,7 @@ class MailboxTest {
         mailbox.open();
         Burst.run(
                 () -> {
-                    IntStream.range(0, 100).forEach(mailbox::put);
+                    IntStream.range(0, 200).forEach(mailbox::put);
                     await(begun);
                 });
     }

@@ -31,6 +31,9 @@ final class SharedReads {
     private List<Read<?>> waiting = new ArrayList<>();
     private int asked;
 
+    /** Whether a permission is about to be requested for the waiting reads. */
+    private boolean asksSoon;
+
     /**
      * Creates it without a read.
      *
@@ -51,12 +54,16 @@ final class SharedReads {
                         new ConsensusError.Overloaded("waiting reads", WAITING_MAX).asException());
             }
             waiting.add(read);
-            if (asked == ASKED_MAX) {
+            if (asksSoon || asked == ASKED_MAX) {
                 return read.outcome;
             }
             asked++;
+            asksSoon = true;
         }
-        ask();
+        // In a burst of its own, the engine takes the request on this thread.
+        if (!Burst.atEnd(() -> Burst.run(this::ask))) {
+            ask();
+        }
         return read.outcome;
     }
 
@@ -64,6 +71,7 @@ final class SharedReads {
     private void ask() {
         List<Read<?>> group;
         synchronized (this) {
+            asksSoon = false;
             group = waiting;
             if (group.isEmpty()) {
                 asked--;

@@ -2,6 +2,7 @@ package io.quorate.server.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.Burst;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ReadResult;
 import java.util.ArrayDeque;
@@ -52,6 +53,18 @@ class SharedReadsTest {
         assertThat(asked).isEmpty();
         read(4);
         assertThat(asked).as("as many as at first").hasSize(4);
+    }
+
+    @Test
+    void readsOfOneBurstShareOnePermission() {
+        List<CompletableFuture<Long>> together = new ArrayList<>();
+        Burst.run(() -> together.addAll(read(10)));
+        asked.remove().complete(ReadResult.Ready.at(1));
+
+        assertThat(together)
+                .hasSize(10)
+                .allSatisfy(read -> assertThat(read).isCompletedWithValue(1L));
+        assertThat(asked).isEmpty();
     }
 
     @Test
