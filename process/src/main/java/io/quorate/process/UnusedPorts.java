@@ -3,9 +3,13 @@ package io.quorate.process;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * Finds ports for servers that start later. They are below the range for outgoing connections,
@@ -16,11 +20,15 @@ public final class UnusedPorts {
     private static final int FIRST = 10_000;
     private static final int END = 32_000;
 
-    /** Each process begins elsewhere, so that those that search at once rarely meet. */
-    private static final int SLICE = 500;
+    /** A process claims a slice by binding its first port, so that no other one searches there. */
+    static final int SLICE = 100;
 
-    private static int next =
-            FIRST + (int) (ProcessHandle.current().pid() % ((END - FIRST) / SLICE)) * SLICE;
+    private static final int SLICES = (END - FIRST) / SLICE;
+    private static final int CLAIMS_MAX = 4;
+
+    private static final ArrayDeque<Socket> CLAIMS = new ArrayDeque<>();
+
+    private static int next = FIRST + ThreadLocalRandom.current().nextInt(SLICES) * SLICE;
 
     private UnusedPorts() {}
 
@@ -32,8 +40,10 @@ public final class UnusedPorts {
         List<ServerSocket> held = new ArrayList<>();
         try {
             while (held.size() < count) {
-                int port = next;
-                next = port + 1 < END ? port + 1 : FIRST;
+                if (next % SLICE == 0) {
+                    claimNextSlice();
+                }
+                int port = next++;
                 try {
                     held.add(new ServerSocket(port, 1, InetAddress.getLoopbackAddress()));
                 } catch (BindException e) {
@@ -46,5 +56,33 @@ public final class UnusedPorts {
                 socket.close();
             }
         }
+    }
+
+    private static void claimNextSlice() throws IOException {
+        for (int tried = 0; tried < SLICES; tried++) {
+            int first = next < END ? next : FIRST;
+            if (claim(first)) {
+                next = first + 1;
+                return;
+            }
+            next = first + SLICE;
+        }
+        throw new BindException(
+                "no ports are free from " + FIRST + " to " + END + "; stop other clusters");
+    }
+
+    private static boolean claim(int port) throws IOException {
+        Socket claim = new Socket();
+        try {
+            claim.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+        } catch (BindException e) {
+            claim.close();
+            return false;
+        }
+        CLAIMS.add(claim);
+        if (CLAIMS.size() > CLAIMS_MAX) {
+            CLAIMS.remove().close();
+        }
+        return true;
     }
 }

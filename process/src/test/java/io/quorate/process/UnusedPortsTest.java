@@ -1,14 +1,33 @@
 package io.quorate.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class UnusedPortsTest {
+
+    @Test
+    void noOtherProcessCanClaimTheSliceOfAFoundPort() throws IOException {
+        for (int port : UnusedPorts.find(UnusedPorts.SLICE + 1)) {
+            int first = port - port % UnusedPorts.SLICE;
+            try (Socket other = new Socket()) {
+                assertThatThrownBy(
+                                () ->
+                                        other.bind(
+                                                new InetSocketAddress(
+                                                        InetAddress.getLoopbackAddress(), first)))
+                        .isInstanceOf(BindException.class);
+            }
+        }
+    }
 
     @Test
     void serversCanListenAtAll() throws IOException {
