@@ -48,7 +48,7 @@ final class HistoryWriter {
     /** Starts again with the state of a store, and passes on its history records in order. */
     void load(KvView view, ObjLongConsumer<HistoryRecord> records) {
         PackedMeta meta = StateRecords.packedMeta(view);
-        hasPackedFormat = StateRecords.permitsPacks(view);
+        hasPackedFormat = meta.newestPacked() > 0;
         deletedThrough = meta.deletedThrough();
         newestPacked = meta.newestPacked();
         packs.clear();

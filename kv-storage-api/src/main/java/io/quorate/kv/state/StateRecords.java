@@ -42,11 +42,6 @@ final class StateRecords {
         return record(view, Layout.META).map(Meta::decode).orElse(Meta.NEW);
     }
 
-    /** Whether the state has the format that permits packs. */
-    static boolean permitsPacks(KvView view) {
-        return record(view, Layout.PACKED_META).isPresent();
-    }
-
     private static Optional<Bytes> record(KvView view, Bytes key) {
         return exist(view) ? view.get(Layout.FAMILY, key) : Optional.empty();
     }
