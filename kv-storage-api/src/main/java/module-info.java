@@ -4,9 +4,11 @@ module io.quorate.kv {
     requires static transitive org.jspecify;
 
     exports io.quorate.kv;
+    exports io.quorate.kv.program;
     exports io.quorate.kv.state;
 
     uses io.quorate.kv.KvStoreProvider;
+    uses io.quorate.kv.program.KvProgram;
 
     provides io.quorate.kv.KvStoreProvider with
             io.quorate.kv.MemoryKvStoreProvider;

@@ -116,6 +116,29 @@ struct DropColumnFamily {
   1: string name
 }
 
+// Runs a program of the state machine. Refused with PROGRAM_MISSING unless all members have it.
+struct ProgramCall {
+  1: string program
+  2: list<binary> arguments
+}
+
+// Sets a key that is deleted after a time, unless it is written again before.
+struct ExpiringPut {
+  1: string column_family
+  2: binary key
+  3: binary value
+  4: i64 ttl_millis
+}
+
+struct QueryRequest {
+  1: optional ProgramCall program_call
+  2: optional Freshness freshness
+}
+
+struct QueryReply {
+  1: binary reply
+}
+
 struct WriteRequest {
   1: optional Put put
   2: optional Delete delete_
@@ -124,6 +147,8 @@ struct WriteRequest {
   5: optional Commit commit
   6: optional OpenSession open_session
   7: optional EndSession end_session
+  9: optional ProgramCall program_call
+  10: optional ExpiringPut expiring_put
   // Marks the write as a command of a session: if it comes again with the same mark, it is not done
   // again.
   8: optional SessionCall session
@@ -132,6 +157,8 @@ struct WriteRequest {
 struct WriteReply {
   // The position of the write in the order of all writes, the same on every node.
   1: i64 version
+  // What a program returned.
+  2: optional binary reply
 }
 
 struct ReadVersionRequest {
@@ -358,6 +385,13 @@ struct Past {
   3: list<PastEvent> events
 }
 
+struct ProgramStatus {
+  1: string name
+  2: i32 version
+  // The name of its file; empty if that is no jar.
+  3: string jar
+}
+
 struct StatusReply {
   1: i32 node
   2: string cluster
@@ -421,6 +455,8 @@ struct StatusReply {
   // How far its clock is ahead of those of most nodes, or behind them; 0 unless it is wrong.
   48: i64 clock_ahead_millis
   49: i64 clock_behind_millis
+  // The programs that the node has.
+  50: list<ProgramStatus> programs
 }
 
 struct SetFaultRequest {
@@ -464,9 +500,10 @@ exception ErrorDetail {
   // The request is at fault: INVALID_KEY, INVALID_CF, INVALID_OPERATION, INVALID_UNSUPPORTED, and
   // other codes that begin like these. A transaction or session is no longer valid: CONFLICT,
   // TOO_OLD, VERSION_AHEAD, SESSION_EXPIRED, SEQUENCE_ERROR. The cluster cannot do it now:
-  // NOT_LEADER, NO_QUORUM, OVERLOADED, DISK_FULL, TIMEOUT, UNAVAILABLE, STALE_MEMBERSHIP. The write
-  // may have taken effect: OUTCOME_UNKNOWN. The caller may not do this: UNAUTHENTICATED, PERMISSION_DENIED,
-  // ADMIN_CLOSED. The node is at fault: DIVERGED, CORRUPT, INTERNAL. Newer nodes may send others.
+  // NOT_LEADER, NO_QUORUM, OVERLOADED, DISK_FULL, TIMEOUT, UNAVAILABLE, STALE_MEMBERSHIP,
+  // PROGRAM_MISSING. The write may have taken effect: OUTCOME_UNKNOWN. The caller may not do this:
+  // UNAUTHENTICATED, PERMISSION_DENIED, ADMIN_CLOSED. The node is at fault: DIVERGED, CORRUPT,
+  // INTERNAL. Newer nodes may send others.
   1: string code
   2: string message
   // Whether a write may still have taken effect.
@@ -514,5 +551,8 @@ service KvService {
       throws (1: ErrorDetail failure)
   // The first piece of the current state; nodes that are rebuilt ask for the whole over gRPC.
   StateReply state(1: StateRequest request, 2: i64 timeout_millis, 3: string auth_token)
+      throws (1: ErrorDetail failure)
+  // Runs a program that only reads, at the node that is asked.
+  QueryReply query(1: QueryRequest request, 2: i64 timeout_millis, 3: string auth_token)
       throws (1: ErrorDetail failure)
 }

@@ -1,5 +1,8 @@
 package io.quorate.kv;
 
+import io.quorate.api.Bytes;
+import io.quorate.api.NodeId;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -32,6 +35,10 @@ public record KvCommand(Action action, Optional<SessionCall> session, long timeM
             T onOpenSession(OpenSession open);
 
             T onEndSession(EndSession end);
+
+            T onRun(Run run);
+
+            T onTick(Tick tick);
         }
     }
 
@@ -69,6 +76,35 @@ public record KvCommand(Action action, Optional<SessionCall> session, long timeM
         @Override
         public <T> T dispatch(Handler<T> handler) {
             return handler.onEndSession(this);
+        }
+    }
+
+    /**
+     * Runs a program. The leader makes it from the {@link ProgramCall} of a client.
+     *
+     * @param limits those of the leader, so that all replicas enforce the same
+     * @param members the members of the group, each of which has told that it has the program
+     */
+    public record Run(
+            ProgramId program, List<Bytes> arguments, KvLimits limits, List<NodeId> members)
+            implements Action {
+
+        public Run {
+            arguments = List.copyOf(arguments);
+            members = List.copyOf(members);
+        }
+
+        @Override
+        public <T> T dispatch(Handler<T> handler) {
+            return handler.onRun(this);
+        }
+    }
+
+    /** Deletes a bounded number of expired keys. Only the leader makes it. */
+    public record Tick() implements Action {
+        @Override
+        public <T> T dispatch(Handler<T> handler) {
+            return handler.onTick(this);
         }
     }
 

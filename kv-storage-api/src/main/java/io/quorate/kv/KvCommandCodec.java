@@ -21,6 +21,8 @@ public final class KvCommandCodec {
     private static final byte COMMIT = 2;
     private static final byte OPEN_SESSION = 3;
     private static final byte END_SESSION = 4;
+    private static final byte RUN = 5;
+    private static final byte TICK = 6;
 
     private KvCommandCodec() {}
 
@@ -53,6 +55,20 @@ public final class KvCommandCodec {
         @Override
         public Bytes onEndSession(KvCommand.EndSession end) {
             return encode(END_SESSION, end.session());
+        }
+
+        @Override
+        public Bytes onRun(KvCommand.Run run) {
+            byte[] array = room(command, RunCodec.bytesOf(run));
+            RunCodec.put(header(array, RUN, command), run);
+            return Bytes.wrap(array);
+        }
+
+        @Override
+        public Bytes onTick(KvCommand.Tick tick) {
+            byte[] array = room(command, 0);
+            header(array, TICK, command);
+            return Bytes.wrap(array);
         }
 
         private Bytes encode(byte tag, long number) {
@@ -129,6 +145,10 @@ public final class KvCommandCodec {
                 return new KvCommand.OpenSession(in.getLong());
             case END_SESSION:
                 return new KvCommand.EndSession(in.getLong());
+            case RUN:
+                return RunCodec.read(in);
+            case TICK:
+                return new KvCommand.Tick();
             default:
                 throw new IllegalArgumentException("unknown command " + tag);
         }

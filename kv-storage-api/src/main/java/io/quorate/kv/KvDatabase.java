@@ -25,6 +25,27 @@ public interface KvDatabase extends AutoCloseable {
      */
     CompletionStage<Long> execute(KvCommand.Action action, Optional<SessionCall> session);
 
+    /** Runs a program as {@link #execute} does, and completes with its reply too. */
+    default CompletionStage<KvOutcome.Replied> run(
+            KvCommand.Run run, Optional<SessionCall> session) {
+        return withoutPrograms();
+    }
+
+    /**
+     * Runs a program that only reads, on this node alone.
+     *
+     * @return its reply; completes exceptionally with {@link ProgramMissingException} if this node
+     *     lacks the program
+     */
+    default CompletionStage<Bytes> query(ProgramCall call, ReadMode mode) {
+        return withoutPrograms();
+    }
+
+    private static <T> CompletionStage<T> withoutPrograms() {
+        return CompletableFuture.failedStage(
+                new ProgramMissingException("this database runs no programs"));
+    }
+
     /** Does a single change, outside of a session. */
     default CompletionStage<Long> write(KvOperation operation) {
         return execute(new KvCommand.Write(operation), Optional.empty());

@@ -44,6 +44,9 @@ public final class KvErrorCode {
     /** The changes that a watch requests are no longer kept. */
     public static final String COMPACTED = "COMPACTED";
 
+    /** A member lacks the program, or has not told that it has it. */
+    public static final String PROGRAM_MISSING = "PROGRAM_MISSING";
+
     /** Another node leads, or no leader is known. */
     public static final String NOT_LEADER = "NOT_LEADER";
 

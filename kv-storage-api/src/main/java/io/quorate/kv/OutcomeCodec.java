@@ -20,10 +20,14 @@ final class OutcomeCodec {
     private static final byte AHEAD = 10;
     private static final byte SESSION_EXPIRED = 11;
     private static final byte BAD_SEQUENCE = 12;
+    private static final byte REPLIED = 13;
 
     private OutcomeCodec() {}
 
     static Bytes encode(KvOutcome outcome) {
+        if (outcome instanceof KvOutcome.Replied replied) {
+            return encode(REPLIED, "", replied.version()).concat(replied.reply());
+        }
         return outcome instanceof KvOutcome.Done done
                 ? encode(DONE, "", done.version())
                 : ((KvOutcome.Rejected) outcome).error().dispatch(ERRORS);
@@ -108,6 +112,10 @@ final class OutcomeCodec {
         ByteBuffer in = bytes.asByteBuffer();
         try {
             byte tag = KvOperationCodec.tag(in);
+            if (tag == REPLIED) {
+                return new KvOutcome.Replied(
+                        in.getLong(), bytes.slice(in.position(), bytes.size()));
+            }
             KvOutcome outcome =
                     tag == DONE
                             ? new KvOutcome.Done(in.getLong())

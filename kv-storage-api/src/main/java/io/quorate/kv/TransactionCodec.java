@@ -217,7 +217,7 @@ final class TransactionCodec {
         return count;
     }
 
-    private static Bytes bytes(ByteBuffer in) {
+    static Bytes bytes(ByteBuffer in) {
         int size = in.getInt();
         if (size < 0 || size > in.remaining()) {
             throw new IllegalArgumentException(

@@ -12,11 +12,13 @@ import io.quorate.kv.KvEntry;
 import io.quorate.kv.KvOperation;
 import io.quorate.kv.KvStatistics;
 import io.quorate.kv.Mutation;
+import io.quorate.kv.ProgramCall;
 import io.quorate.kv.RangeQuery;
 import io.quorate.kv.RangeResult;
 import io.quorate.kv.SessionCall;
 import io.quorate.kv.StoreSize;
 import io.quorate.kv.Transaction;
+import io.quorate.kv.program.TimeToLive;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.v1.ClusterHealthReply;
 import io.quorate.kv.v1.ClusterHealthRequest;
@@ -60,7 +62,7 @@ public final class KvClient implements AutoCloseable {
 
     private final Calls calls;
 
-    /** For transactions. */
+    /** For transactions and programs. */
     private final KvSession ownSession;
 
     private KvClient(Calls calls) {
@@ -97,6 +99,41 @@ public final class KvClient implements AutoCloseable {
     /** Sets a key. Completes with the version of the write. */
     public CompletableFuture<Long> put(String columnFamily, Bytes key, Bytes value) {
         return write(new KvOperation.Put(columnFamily, key, value));
+    }
+
+    /**
+     * Sets a key that is deleted after a time. Any later write of the key replaces or removes the
+     * deadline. Completes with the version of the write.
+     *
+     * @param timeToLive from 1 ms to 100 years
+     */
+    public CompletableFuture<Long> put(
+            String columnFamily, Bytes key, Bytes value, Duration timeToLive) {
+        ProgramCall put = TimeToLive.put(columnFamily, key, value, timeToLive.toMillis());
+        return calls.write(KvMethod.WRITE, Requests.of(put, Optional.empty()))
+                .thenApply(WriteReply::getVersion);
+    }
+
+    /** The time that a key has left; empty if it does not exist or does not expire. */
+    public CompletableFuture<Optional<Duration>> timeToLive(
+            String columnFamily, Bytes key, ReadMode mode) {
+        return query(TimeToLive.left(columnFamily, key), mode).thenApply(TimeToLive::timeOf);
+    }
+
+    /**
+     * Runs a program exactly once, as a {@link KvSession} does. Completes with its reply;
+     * exceptionally with the code {@code PROGRAM_MISSING} unless all members have the program.
+     */
+    public CompletableFuture<Bytes> call(ProgramCall call) {
+        return ownSession.call(call);
+    }
+
+    /**
+     * Runs a program that only reads, at one node and without the log. Completes with its reply.
+     */
+    public CompletableFuture<Bytes> query(ProgramCall call, ReadMode mode) {
+        return calls.read(KvMethod.QUERY, Requests.query(call, mode))
+                .thenApply(reply -> bytes(reply.getReply()));
     }
 
     /** Removes a key, whether it is there or not. Completes with the version of the write. */
@@ -385,8 +422,9 @@ public final class KvClient implements AutoCloseable {
     }
 
     /**
-     * Ends pending calls and closes all connections. If there were transactions, it first ends
-     * their session at the servers, and waits no longer than a second for that.
+     * Ends pending calls and closes all connections. If there were transactions or calls of
+     * programs, it first ends their session at the servers, and waits no longer than a second for
+     * that.
      */
     @Override
     public void close() {

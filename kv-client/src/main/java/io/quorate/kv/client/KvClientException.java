@@ -11,6 +11,7 @@ public final class KvClientException extends RuntimeException {
     private static final Set<String> FINAL =
             Set.of(
                     KvErrorCode.DISK_FULL,
+                    KvErrorCode.PROGRAM_MISSING,
                     KvErrorCode.VERSION_AHEAD,
                     KvErrorCode.SESSION_EXPIRED,
                     KvErrorCode.SEQUENCE_ERROR);

@@ -4,9 +4,11 @@ import io.quorate.api.Bytes;
 import io.quorate.api.ReadMode;
 import io.quorate.kv.KvOperation;
 import io.quorate.kv.KvStatistics;
+import io.quorate.kv.ProgramCall;
 import io.quorate.kv.RangeQuery;
 import io.quorate.kv.RangeResult;
 import io.quorate.kv.Transaction;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -38,6 +40,22 @@ public final class KvNow {
 
     public long put(String columnFamily, Bytes key, Bytes value) {
         return of(client.put(columnFamily, key, value));
+    }
+
+    public long put(String columnFamily, Bytes key, Bytes value, Duration timeToLive) {
+        return of(client.put(columnFamily, key, value, timeToLive));
+    }
+
+    public Optional<Duration> timeToLive(String columnFamily, Bytes key, ReadMode mode) {
+        return of(client.timeToLive(columnFamily, key, mode));
+    }
+
+    public Bytes call(ProgramCall call) {
+        return of(client.call(call));
+    }
+
+    public Bytes query(ProgramCall call, ReadMode mode) {
+        return of(client.query(call, mode));
     }
 
     public long delete(String columnFamily, Bytes key) {

@@ -5,8 +5,10 @@ import io.quorate.kv.KvCommand;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.KvOperation;
 import io.quorate.kv.OutcomeUnknownException;
+import io.quorate.kv.ProgramCall;
 import io.quorate.kv.SessionCall;
 import io.quorate.kv.Transaction;
+import io.quorate.kv.program.TimeToLive;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.v1.WriteReply;
 import io.quorate.kv.v1.WriteRequest;
@@ -17,6 +19,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,6 +91,15 @@ public final class KvSession implements AutoCloseable {
         return write(new KvOperation.Put(columnFamily, key, value));
     }
 
+    /**
+     * Sets a key that expires; as {@link KvClient#put(String, Bytes, Bytes, Duration)}, but once.
+     */
+    public CompletableFuture<Long> put(
+            String columnFamily, Bytes key, Bytes value, Duration timeToLive) {
+        return run(TimeToLive.put(columnFamily, key, value, timeToLive.toMillis()))
+                .thenApply(WriteReply::getVersion);
+    }
+
     /** Removes a key, whether it is there or not. Completes with the version of the write. */
     public CompletableFuture<Long> delete(String columnFamily, Bytes key) {
         return write(new KvOperation.Delete(columnFamily, key));
@@ -103,12 +115,24 @@ public final class KvSession implements AutoCloseable {
         return execute(new KvCommand.Commit(transaction));
     }
 
-    private CompletableFuture<Long> execute(KvCommand.Action action) {
-        return execute(action, calls.deadline(), true);
+    /** Runs a program. Completes with its reply. */
+    public CompletableFuture<Bytes> call(ProgramCall call) {
+        return run(call).thenApply(reply -> Requests.bytes(reply.getReply()));
     }
 
-    private CompletableFuture<Long> execute(
-            KvCommand.Action action, long deadline, boolean mayRenew) {
+    private CompletableFuture<WriteReply> run(ProgramCall call) {
+        return execute(mark -> Requests.of(call, mark), calls.deadline(), true);
+    }
+
+    private CompletableFuture<Long> execute(KvCommand.Action action) {
+        return execute(mark -> Requests.of(action, mark), calls.deadline(), true)
+                .thenApply(WriteReply::getVersion);
+    }
+
+    private CompletableFuture<WriteReply> execute(
+            Function<Optional<SessionCall>, WriteRequest> command,
+            long deadline,
+            boolean mayRenew) {
         Registered session;
         synchronized (this) {
             if (closed) {
@@ -123,23 +147,24 @@ public final class KvSession implements AutoCloseable {
         return session.id
                 .whenComplete((id, failure) -> forgetIf(failure != null, session))
                 .thenCompose(id -> session.numbers.next())
-                .thenCompose(number -> send(action, session, number, deadline))
+                .thenCompose(number -> send(command, session, number, deadline))
                 .handle(
-                        (version, failure) -> {
+                        (reply, failure) -> {
                             if (!isExpired(failure)) {
-                                return outcome(version, failure);
+                                return outcome(reply, failure);
                             }
                             forgetIf(true, session);
                             return mayRenew
-                                    ? execute(action, deadline, false)
-                                    : outcome(version, failure);
+                                    ? execute(command, deadline, false)
+                                    : outcome(reply, failure);
                         })
                 .thenCompose(outcome -> outcome);
     }
 
-    private static CompletableFuture<Long> outcome(Long version, @Nullable Throwable failure) {
+    private static CompletableFuture<WriteReply> outcome(
+            WriteReply reply, @Nullable Throwable failure) {
         return failure == null
-                ? CompletableFuture.completedFuture(version)
+                ? CompletableFuture.completedFuture(reply)
                 : CompletableFuture.failedFuture(FutureFailure.of(failure));
     }
 
@@ -173,20 +198,22 @@ public final class KvSession implements AutoCloseable {
         return new KvClientException(code, "no session was opened: " + failure.getMessage());
     }
 
-    private CompletableFuture<Long> send(
-            KvCommand.Action action, Registered session, long number, long deadline) {
+    private CompletableFuture<WriteReply> send(
+            Function<Optional<SessionCall>, WriteRequest> command,
+            Registered session,
+            long number,
+            long deadline) {
         SessionCall mark =
                 new SessionCall(session.id.join(), number, session.numbers.acknowledged());
         WriteRequest request;
         try {
-            request = Requests.of(action, Optional.of(mark));
+            request = command.apply(Optional.of(mark));
         } catch (RuntimeException e) {
             session.numbers.end(number);
             throw e;
         }
         return calls.writeRepeatedly(KvMethod.WRITE, request, deadline)
-                .thenApply(WriteReply::getVersion)
-                .whenComplete((version, failure) -> session.numbers.end(number));
+                .whenComplete((reply, failure) -> session.numbers.end(number));
     }
 
     /**

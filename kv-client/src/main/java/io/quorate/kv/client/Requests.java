@@ -7,6 +7,7 @@ import io.quorate.api.ReadMode;
 import io.quorate.kv.Fault;
 import io.quorate.kv.KvCommand;
 import io.quorate.kv.KvOperation;
+import io.quorate.kv.ProgramCall;
 import io.quorate.kv.Transaction;
 import io.quorate.kv.v1.Commit;
 import io.quorate.kv.v1.CreateColumnFamily;
@@ -18,6 +19,7 @@ import io.quorate.kv.v1.KeyRange;
 import io.quorate.kv.v1.Mutation;
 import io.quorate.kv.v1.OpenSession;
 import io.quorate.kv.v1.Put;
+import io.quorate.kv.v1.QueryRequest;
 import io.quorate.kv.v1.SessionCall;
 import io.quorate.kv.v1.SetFaultRequest;
 import io.quorate.kv.v1.WriteRequest;
@@ -29,6 +31,28 @@ final class Requests {
     private Requests() {}
 
     static WriteRequest of(KvCommand.Action action, Optional<io.quorate.kv.SessionCall> session) {
+        return action.dispatch(new ActionWriter(in(session))).build();
+    }
+
+    static WriteRequest of(ProgramCall call, Optional<io.quorate.kv.SessionCall> session) {
+        return in(session).setProgramCall(message(call)).build();
+    }
+
+    static QueryRequest query(ProgramCall call, ReadMode mode) {
+        return QueryRequest.newBuilder()
+                .setProgramCall(message(call))
+                .setFreshness(freshness(mode))
+                .build();
+    }
+
+    private static io.quorate.kv.v1.ProgramCall message(ProgramCall call) {
+        return io.quorate.kv.v1.ProgramCall.newBuilder()
+                .setProgram(call.program())
+                .addAllArguments(call.arguments().stream().map(Requests::proto).toList())
+                .build();
+    }
+
+    private static WriteRequest.Builder in(Optional<io.quorate.kv.SessionCall> session) {
         WriteRequest.Builder request = WriteRequest.newBuilder();
         session.ifPresent(
                 call ->
@@ -37,7 +61,7 @@ final class Requests {
                                         .setSession(call.session())
                                         .setSequence(call.sequence())
                                         .setAcknowledged(call.acknowledged())));
-        return action.dispatch(new ActionWriter(request)).build();
+        return request;
     }
 
     /** Sets the operation of a write request. */
@@ -64,6 +88,16 @@ final class Requests {
         @Override
         public WriteRequest.Builder onEndSession(KvCommand.EndSession end) {
             return request.setEndSession(EndSession.newBuilder().setSession(end.session()));
+        }
+
+        @Override
+        public WriteRequest.Builder onRun(KvCommand.Run run) {
+            throw new IllegalArgumentException("only nodes make this command; use KvClient.call");
+        }
+
+        @Override
+        public WriteRequest.Builder onTick(KvCommand.Tick tick) {
+            throw new IllegalArgumentException("only nodes make ticks");
         }
 
         @Override

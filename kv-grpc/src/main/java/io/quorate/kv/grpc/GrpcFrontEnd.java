@@ -270,7 +270,8 @@ final class GrpcFrontEnd implements KvFrontEnd {
                             if (failure != null) {
                                 reply.onError(ErrorDetails.status(KvFailure.of(failure).detail()));
                             } else if (!answer.fits(value.getSerializedSize())) {
-                                reply.onError(Overload.UNREAD.failure());
+                                reply.onError(
+                                        ErrorDetails.status(Overload.UNREAD.insteadOf(value)));
                             } else {
                                 reply.onNext(value);
                                 reply.onCompleted();

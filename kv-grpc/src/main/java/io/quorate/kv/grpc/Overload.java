@@ -1,8 +1,10 @@
 package io.quorate.kv.grpc;
 
+import com.google.protobuf.Message;
 import io.grpc.StatusRuntimeException;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.v1.ErrorDetail;
+import io.quorate.kv.v1.WriteReply;
 
 /** Why a client that exceeds the {@link ServerLimits} is refused. */
 enum Overload {
@@ -14,6 +16,18 @@ enum Overload {
 
     Overload(String message) {
         this.message = message;
+    }
+
+    /**
+     * The failure that replaces an answer. A write has had its effect by then, so it is no refusal.
+     */
+    ErrorDetail insteadOf(Message reply) {
+        return reply instanceof WriteReply
+                ? detail().toBuilder()
+                        .setCode(KvErrorCode.OUTCOME_UNKNOWN)
+                        .setOutcomeUnknown(true)
+                        .build()
+                : detail();
     }
 
     StatusRuntimeException failure() {

@@ -20,6 +20,7 @@ import io.quorate.kv.v1.Answer;
 import io.quorate.kv.v1.AnswerBatch;
 import io.quorate.kv.v1.Call;
 import io.quorate.kv.v1.ErrorDetail;
+import io.quorate.kv.v1.WriteReply;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -206,12 +207,13 @@ final class ServedCalls extends ServerCall.Listener<byte[]> {
             return Answered.failure(id, KvFailure.of(why).detail());
         }
         int size = reply.getSerializedSize();
-        if (size > REPLY_BYTES_MAX) {
+        // A write has had its effect, so the client must not make it again.
+        if (size > REPLY_BYTES_MAX && !(reply instanceof WriteReply)) {
             return Answered.alone(id);
         }
         return unread.fits(size)
                 ? Answered.reply(id, reply)
-                : Answered.failure(id, Overload.UNREAD.detail());
+                : Answered.failure(id, Overload.UNREAD.insteadOf(reply));
     }
 
     private void answer(Answered answered) {

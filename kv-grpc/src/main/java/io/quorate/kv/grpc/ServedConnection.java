@@ -12,7 +12,7 @@ final class ServedConnection {
 
     static final Attributes.Key<ServedConnection> KEY = Attributes.Key.create("served-connection");
 
-    /** Answers up to this size are not counted, those to writes among them. */
+    /** Answers up to this size are not counted, those to plain writes among them. */
     private static final int SMALL_BYTES = 4 << 10;
 
     /** A client needs one stream; a proxy may carry the streams of several clients. */

@@ -23,6 +23,8 @@ import io.quorate.kv.v1.ListColumnFamiliesReply;
 import io.quorate.kv.v1.ListColumnFamiliesRequest;
 import io.quorate.kv.v1.PingReply;
 import io.quorate.kv.v1.PingRequest;
+import io.quorate.kv.v1.QueryReply;
+import io.quorate.kv.v1.QueryRequest;
 import io.quorate.kv.v1.RangeReply;
 import io.quorate.kv.v1.RangeRequest;
 import io.quorate.kv.v1.ReadVersionReply;
@@ -151,6 +153,13 @@ public final class KvMethod<Q extends Message, A extends Message> {
                     StateReply.getDefaultInstance(),
                     (request, reply) -> Optional.empty());
 
+    public static final KvMethod<QueryRequest, QueryReply> QUERY =
+            call(
+                    "Query",
+                    KvRole.READ,
+                    QueryRequest.getDefaultInstance(),
+                    QueryReply.getDefaultInstance());
+
     // Calls of operators.
     public static final KvMethod<MembersRequest, MembersReply> MEMBERS =
             call(
@@ -206,7 +215,8 @@ public final class KvMethod<Q extends Message, A extends Message> {
                     PING,
                     SET_FAULT,
                     DIGESTS,
-                    STATE);
+                    STATE,
+                    QUERY);
 
     private static final List<KvMethod<?, ?>> ADMINISTRATION =
             List.of(

@@ -23,6 +23,7 @@ final class Layout {
     static final Bytes META = Bytes.utf8("m");
     static final Bytes FAMILIES = Bytes.utf8("f");
     static final Bytes HISTORY = Bytes.utf8("h");
+    static final Bytes PROGRAMS = Bytes.utf8("p");
     static final Bytes SESSIONS = Bytes.utf8("s");
     static final Bytes OUTCOMES = Bytes.utf8("t");
     private static final byte BEFORE = 'u';
@@ -37,6 +38,10 @@ final class Layout {
 
     static Bytes family(String name) {
         return FAMILIES.concat(Bytes.utf8(name));
+    }
+
+    static Bytes program(String name) {
+        return PROGRAMS.concat(Bytes.utf8(name));
     }
 
     static Bytes history(long version) {

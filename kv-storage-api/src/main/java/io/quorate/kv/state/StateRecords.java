@@ -2,6 +2,7 @@ package io.quorate.kv.state;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.ColumnFamilies;
+import io.quorate.kv.KeyRange;
 import io.quorate.kv.KvCursor;
 import io.quorate.kv.KvStore;
 import io.quorate.kv.KvView;
@@ -75,6 +76,23 @@ final class StateRecords {
             Bytes key = cursor.key();
             visitor.record(key.slice(prefix.size(), key.size()), cursor.value());
         }
+    }
+
+    /**
+     * Visits the entries of a range, until the visitor returns false. Returns whether it saw all.
+     */
+    static boolean scan(KvView view, KeyRange range, Changes.Visitor visitor) {
+        KvCursor cursor = view.cursor(range);
+        for (cursor.seek(range.begin()); cursor.isValid(); cursor.next()) {
+            Bytes key = cursor.key();
+            if (range.end().isPresent() && key.compareTo(range.end().get()) >= 0) {
+                break;
+            }
+            if (!visitor.entry(key, cursor.value())) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /**

@@ -11,11 +11,13 @@ import io.quorate.kv.Transaction;
 import io.quorate.kv.state.HistoryRecord.WrittenKey;
 import io.quorate.kv.state.WriteSet.Place;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * Decides whether a transaction conflicts. If not, writes its changes together with the values that
@@ -24,11 +26,13 @@ import java.util.TreeMap;
 final class Transactions {
 
     private final VersionHistory history;
+    private final Tables tables;
 
     /** The column families that clients see, with the versions that created them. */
     private TreeMap<String, Long> families = new TreeMap<>();
 
-    Transactions(VersionHistory history) {
+    Transactions(VersionHistory history, Tables tables) {
+        this.tables = tables;
         this.history = history;
     }
 
@@ -79,6 +83,7 @@ final class Transactions {
         private KvOutcome set(String family, Bytes key, Optional<Bytes> value) {
             WrittenKey written = written(family, key);
             Bytes image = replace(written, value, changes);
+            removeDeadline(family, key, changes);
             HistoryRecord record = new HistoryRecord(List.of(written), List.of(), image.size());
             history.add(version, record, List.of(image), changes);
             return new KvOutcome.Done(version);
@@ -96,6 +101,7 @@ final class Transactions {
         @Override
         public KvOutcome onDropColumnFamily(KvOperation.DropColumnFamily drop) {
             String name = drop.columnFamily();
+            changeDeadlines(name, StoredTable::clear, changes);
             changes.dropFamily(name);
             changes.delete(Layout.family(name));
             families.remove(name);
@@ -128,6 +134,42 @@ final class Transactions {
         return new KvOutcome.Done(version);
     }
 
+    /** Begins the draft of a program or a tick. */
+    Draft draft(Changes changes) {
+        return tables.draft(changes, families);
+    }
+
+    /** Writes all changes of a draft. Those of clients' keys become one version of the history. */
+    void write(long version, Draft draft, Changes changes) {
+        tables.write(draft, changes);
+        Map<Place, Optional<Bytes>> values = new LinkedHashMap<>();
+        draft.families()
+                .forEach(
+                        (family, overlay) -> {
+                            if (!ColumnFamilies.isHidden(family)) {
+                                overlay.values()
+                                        .forEach(
+                                                (key, value) ->
+                                                        values.put(new Place(family, key), value));
+                            }
+                        });
+        if (!values.isEmpty()) {
+            write(version, values, List.of(), changes);
+        }
+    }
+
+    private void removeDeadline(String family, Bytes key, Changes changes) {
+        if (!tables.isEmpty()) {
+            changeDeadlines(family, deadlines -> deadlines.delete(key), changes);
+        }
+    }
+
+    private void changeDeadlines(String family, Consumer<StoredTable> change, Changes changes) {
+        Draft draft = draft(changes);
+        change.accept(StoredTable.ofDeadlines(draft, Objects.requireNonNull(families.get(family))));
+        tables.write(draft, changes);
+    }
+
     private WrittenKey written(String family, Bytes key) {
         return new WrittenKey(family, Objects.requireNonNull(families.get(family)), key);
     }
@@ -152,6 +194,9 @@ final class Transactions {
         if (writes.problem().isPresent()) {
             return new KvOutcome.Rejected(writes.problem().get());
         }
+        writes.values()
+                .keySet()
+                .forEach(place -> removeDeadline(place.columnFamily(), place.key(), changes));
         return writes.isEmpty()
                 ? new KvOutcome.Done(version)
                 : write(version, writes.values(), writes.ranges(), changes);

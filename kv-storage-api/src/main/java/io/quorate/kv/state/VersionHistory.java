@@ -127,7 +127,7 @@ final class VersionHistory {
     }
 
     /** Ends a batch of commands, at the group's time. */
-    void finish(long nowMillis, Changes changes) {
-        writer.finish(new Meta(oldest, nowMillis), changes);
+    void finish(long nowMillis, boolean hasPrograms, Changes changes) {
+        writer.finish(new Meta(oldest, nowMillis, hasPrograms), changes);
     }
 }

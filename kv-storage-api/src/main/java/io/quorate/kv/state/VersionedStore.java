@@ -20,6 +20,7 @@ import io.quorate.kv.RangeResult;
 import io.quorate.kv.SessionCall;
 import io.quorate.kv.StateDigest;
 import io.quorate.kv.StoreSize;
+import io.quorate.kv.program.Programs;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -30,7 +31,8 @@ import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 
 /**
- * A {@link KvStore} with versions, transactions and sessions. A command's version is its position.
+ * A {@link KvStore} with versions, transactions, sessions and programs. A command's version is its
+ * position.
  *
  * <p>{@link #apply}, {@link #skipTo}, {@link #snapshot} and {@link #restore} are called by one
  * thread at a time; queries by any thread at the same time. Exceptions of the store are passed on.
@@ -53,6 +55,7 @@ public final class VersionedStore {
     private final VersionHistory history;
     private final Sessions sessions = new Sessions();
     private final Transactions transactions;
+    private final ProgramState programs;
     private final RecentValues recent = new RecentValues();
     private volatile KvStatistics stats;
     private volatile int outdated;
@@ -72,7 +75,7 @@ public final class VersionedStore {
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
     /**
-     * Opens the state in a store.
+     * Opens the state in a store, with the programs on the class path.
      *
      * @throws IllegalStateException if something else wrote it
      */
@@ -82,9 +85,16 @@ public final class VersionedStore {
 
     /** The same with another window, which has to be the same on every replica, always. */
     public VersionedStore(KvStore store, KeptWindow window) {
+        this(store, window, Programs.onClassPath());
+    }
+
+    /** The same with the given programs. */
+    public VersionedStore(KvStore store, KeptWindow window, Programs available) {
         this.store = store;
         this.history = new VersionHistory(window, new HistoryWriter(store.packsHistory()));
-        this.transactions = new Transactions(history);
+        Tables tables = new Tables();
+        this.transactions = new Transactions(history, tables);
+        this.programs = new ProgramState(store, available, tables, transactions);
         load();
         this.stats = statsOfNow();
     }
@@ -99,6 +109,8 @@ public final class VersionedStore {
                     history.load(view);
                     recent.clear();
                     sessions.reset(meta.nowMillis());
+                    programs.load(view);
+                    programs.publish(meta.nowMillis());
                     if (established) {
                         loadSessions(view);
                     }
@@ -117,6 +129,11 @@ public final class VersionedStore {
                                 Layout.number(key, 0), Layout.number(key, Long.BYTES), value));
     }
 
+    /** The programs and deadlines. */
+    public ProgramState programs() {
+        return programs;
+    }
+
     /** The newest version. */
     public long appliedPosition() {
         return store.appliedPosition();
@@ -128,11 +145,14 @@ public final class VersionedStore {
      * @param commands with strictly increasing positions above {@link #appliedPosition}
      * @return one outcome for each, in their order
      * @throws IllegalArgumentException if the positions do not increase; nothing is applied then
+     * @throws io.quorate.kv.ProgramMissingException if a command needs a program that is missing
+     *     here; nothing is applied then
      * @throws IllegalStateException if the store failed before
      */
     public List<KvOutcome> apply(List<PositionedCommand> commands) {
         requireWhole();
         requireIncreasing(commands);
+        commands.forEach(command -> programs.requireAvailable(command.command().action()));
         if (commands.isEmpty()) {
             return List.of();
         }
@@ -144,8 +164,9 @@ public final class VersionedStore {
             establish(changes);
             outcomes.add(apply(command.position(), command.command(), changes));
         }
-        history.finish(sessions.nowMillis(), changes);
+        history.finish(sessions.nowMillis(), !programs.used().isEmpty(), changes);
         store(changes);
+        programs.publish(sessions.nowMillis());
         whole = true;
         stats = statsOfNow();
         tellListeners();
@@ -229,6 +250,16 @@ public final class VersionedStore {
         public KvOutcome onEndSession(KvCommand.EndSession end) {
             sessions.end(end.session(), changes);
             return new KvOutcome.Done(version);
+        }
+
+        @Override
+        public KvOutcome onRun(KvCommand.Run run) {
+            return programs.run(version, run, sessions.nowMillis(), changes);
+        }
+
+        @Override
+        public KvOutcome onTick(KvCommand.Tick tick) {
+            return programs.tick(version, sessions.nowMillis(), changes);
         }
     }
 

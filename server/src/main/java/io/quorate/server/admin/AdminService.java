@@ -16,6 +16,7 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.Member;
+import io.quorate.api.Membership;
 import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeId;
 import io.quorate.kv.KvErrorCode;
@@ -58,6 +59,7 @@ public final class AdminService implements KvService {
     private final SwitchableEngine engine;
     private final Backups backups;
     private final Function<String, Optional<String>> addressProblem;
+    private final Function<Member, CompletionStage<Void>> newcomerCheck;
     private final Failures failures = new Failures(Member::clientAddress);
     private final Map<KvMethod<?, ?>, Function<?, ? extends CompletionStage<?>>> answers =
             new HashMap<>();
@@ -67,14 +69,17 @@ public final class AdminService implements KvService {
      *
      * @param backups the backups of the same node
      * @param addressProblem returns the mistake in an address between nodes, if there is one
+     * @param newcomerCheck fails if a node must not join or vote
      */
     public AdminService(
             SwitchableEngine engine,
             Backups backups,
-            Function<String, Optional<String>> addressProblem) {
+            Function<String, Optional<String>> addressProblem,
+            Function<Member, CompletionStage<Void>> newcomerCheck) {
         this.engine = engine;
         this.backups = backups;
         this.addressProblem = addressProblem;
+        this.newcomerCheck = newcomerCheck;
         answer(KvMethod.MEMBERS, this::members);
         answer(KvMethod.CHANGE_MEMBERS, this::changeMembers);
         answer(KvMethod.TRANSFER_LEADERSHIP, this::transferLeadership);
@@ -217,12 +222,27 @@ public final class AdminService implements KvService {
                 engine.status().node(),
                 change.expectedVersion(),
                 change.members());
-        return engine.changeMembership(change)
+        return checkNewcomers(change)
+                .thenCompose(checked -> engine.changeMembership(change))
                 .thenApply(
                         members ->
                                 ChangeMembersReply.newBuilder()
                                         .setVersion(members.version())
                                         .build());
+    }
+
+    /** Checks the nodes that a change adds or promotes. */
+    private CompletionStage<Void> checkNewcomers(MembershipChange change) {
+        Membership present = engine.status().membership();
+        return CompletableFuture.allOf(
+                change.members().stream()
+                        .filter(
+                                member ->
+                                        present.member(member.id())
+                                                .map(known -> member.isVoter() && !known.isVoter())
+                                                .orElse(true))
+                        .map(member -> newcomerCheck.apply(member).toCompletableFuture())
+                        .toArray(CompletableFuture[]::new));
     }
 
     private MembershipChange change(ChangeMembersRequest request) {

@@ -52,6 +52,10 @@ final class ClockReadings {
         sorted = told.values().stream().sorted().toList();
     }
 
+    boolean knowsOthers() {
+        return !sorted.isEmpty();
+    }
+
     boolean isKnown(NodeId node) {
         return told.containsKey(node);
     }

@@ -7,6 +7,7 @@ import io.quorate.api.Envelope;
 import io.quorate.api.EnvelopeListener;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
+import io.quorate.api.PeerLink;
 import io.quorate.api.Transport;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.thread.DaemonThreads;
@@ -33,6 +34,7 @@ public final class Clocks implements AutoCloseable {
     private static final int QUESTION = 0;
     private static final int ANSWER = 1;
     private static final long FIRST_PAUSE_MILLIS = 100;
+    private static final long ALONE_PAUSE_MILLIS = 400;
     private static final long PAUSE_MILLIS = 5_000;
 
     private final ClusterId cluster;
@@ -41,6 +43,7 @@ public final class Clocks implements AutoCloseable {
     private final GroupTime time;
     private final ScheduledExecutorService thread;
     private volatile String complaint = "";
+    private volatile Supplier<List<PeerLink>> links = List::of;
     private long pauseMillis = FIRST_PAUSE_MILLIS;
 
     /**
@@ -68,7 +71,15 @@ public final class Clocks implements AutoCloseable {
 
     /** The time to give to a command that this node proposes, in milliseconds since 1970. */
     public long proposedMillis() {
-        return time.getAsLong();
+        return awaitsComparison() ? time.continued() : time.getAsLong();
+    }
+
+    /**
+     * Whether this node has peers, but knows no clock of theirs yet. Its own may be wrong, and
+     * would expire keys early.
+     */
+    public boolean awaitsComparison() {
+        return !readings.knowsOthers() && links.get().stream().anyMatch(PeerLink::connected);
     }
 
     /** How far this node's clock is ahead of most; empty if too few are known. */
@@ -95,6 +106,7 @@ public final class Clocks implements AutoCloseable {
      *     drop them
      */
     public void start(Transport transport, int group, Supplier<List<Member>> members) {
+        links = transport::links;
         transport.listen(
                 group,
                 EnvelopeListener.prompt(
@@ -125,7 +137,12 @@ public final class Clocks implements AutoCloseable {
         } catch (RuntimeException e) {
             LOG.warn("node {} cannot compare its clock", self, e);
         }
-        pauseMillis = allKnown ? PAUSE_MILLIS : Math.min(2 * pauseMillis, PAUSE_MILLIS);
+        pauseMillis =
+                allKnown
+                        ? PAUSE_MILLIS
+                        : Math.min(
+                                2 * pauseMillis,
+                                readings.knowsOthers() ? PAUSE_MILLIS : ALONE_PAUSE_MILLIS);
         if (!thread.isShutdown()) {
             thread.schedule(
                     () -> turn(transport, group, members), pauseMillis, TimeUnit.MILLISECONDS);

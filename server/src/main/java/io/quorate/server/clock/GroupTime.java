@@ -34,9 +34,18 @@ final class GroupTime implements LongSupplier {
         seen.accumulateAndGet(applied.getAsLong() - readings.monotonicMillis(), Math::max);
     }
 
+    /** The group's time without any clock's word; by the clocks if the group has no time yet. */
+    long continued() {
+        return applied.getAsLong() == 0 ? getAsLong() : sinceSeen();
+    }
+
+    private long sinceSeen() {
+        look();
+        return seen.get() + readings.monotonicMillis();
+    }
+
     @Override
     public long getAsLong() {
-        look();
-        return Math.max(seen.get() + readings.monotonicMillis(), readings.agreedMillis());
+        return Math.max(sinceSeen(), readings.agreedMillis());
     }
 }

@@ -127,6 +127,16 @@ final class CommandCheck {
         }
 
         @Override
+        public Optional<KvError> onRun(KvCommand.Run run) {
+            return Optional.empty();
+        }
+
+        @Override
+        public Optional<KvError> onTick(KvCommand.Tick tick) {
+            return Optional.empty();
+        }
+
+        @Override
         public Optional<KvError> onPut(KvOperation.Put put) {
             return problemWithEntry(put.key(), put.value());
         }

@@ -9,9 +9,12 @@ import io.quorate.kv.KvError;
 import io.quorate.kv.KvException;
 import io.quorate.kv.KvOperation;
 import io.quorate.kv.Mutation;
+import io.quorate.kv.ProgramCall;
 import io.quorate.kv.SessionCall;
 import io.quorate.kv.Transaction;
+import io.quorate.kv.program.TimeToLive;
 import io.quorate.kv.v1.Commit;
+import io.quorate.kv.v1.ExpiringPut;
 import io.quorate.kv.v1.SetFaultRequest;
 import io.quorate.kv.v1.WriteRequest;
 import java.time.Duration;
@@ -59,6 +62,27 @@ final class Commands {
             default:
                 throw new KvException(new KvError.Invalid("the request names no operation"));
         }
+    }
+
+    /** The program that a request calls; empty if it is another command. */
+    static Optional<ProgramCall> call(WriteRequest request) {
+        if (request.hasExpiringPut()) {
+            ExpiringPut put = request.getExpiringPut();
+            return Optional.of(
+                    TimeToLive.put(
+                            put.getColumnFamily(),
+                            bytes(put.getKey()),
+                            bytes(put.getValue()),
+                            put.getTtlMillis()));
+        }
+        return request.hasProgramCall()
+                ? Optional.of(call(request.getProgramCall()))
+                : Optional.empty();
+    }
+
+    static ProgramCall call(io.quorate.kv.v1.ProgramCall call) {
+        return new ProgramCall(
+                call.getProgram(), call.getArgumentsList().stream().map(Commands::bytes).toList());
     }
 
     /** The session that a request belongs to. */

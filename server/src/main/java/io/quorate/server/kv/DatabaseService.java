@@ -6,13 +6,16 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ReadMode;
+import io.quorate.kv.KvCommand;
 import io.quorate.kv.KvDatabase;
 import io.quorate.kv.KvEntry;
 import io.quorate.kv.KvError;
 import io.quorate.kv.KvException;
 import io.quorate.kv.KvStatistics;
+import io.quorate.kv.ProgramCall;
 import io.quorate.kv.RangeQuery;
 import io.quorate.kv.RangeResult;
+import io.quorate.kv.SessionCall;
 import io.quorate.kv.StateDigest;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
@@ -29,6 +32,8 @@ import io.quorate.kv.v1.ListColumnFamiliesReply;
 import io.quorate.kv.v1.ListColumnFamiliesRequest;
 import io.quorate.kv.v1.PingReply;
 import io.quorate.kv.v1.PositionDigest;
+import io.quorate.kv.v1.QueryReply;
+import io.quorate.kv.v1.QueryRequest;
 import io.quorate.kv.v1.RangeReply;
 import io.quorate.kv.v1.RangeRequest;
 import io.quorate.kv.v1.ReadVersionReply;
@@ -68,6 +73,7 @@ public final class DatabaseService implements KvService {
 
     private final KvDatabase database;
     private final Watches watches;
+    private final Function<ProgramCall, CompletionStage<KvCommand.Run>> programs;
     private final Function<StatusRequest, StatusReply.Builder> status;
     private final ReplicaState replica;
     private final Semaphore statesSent = new Semaphore(STATES_MAX);
@@ -79,6 +85,7 @@ public final class DatabaseService implements KvService {
      * Creates a service.
      *
      * @param watches the watches of the same database
+     * @param programs makes the command for the call of a program, or refuses the call
      * @param status the status of the node, without its digest
      * @param health the health of the cluster; throws the error for clients if this node does not
      *     know it
@@ -88,16 +95,19 @@ public final class DatabaseService implements KvService {
     public DatabaseService(
             KvDatabase database,
             Watches watches,
+            Function<ProgramCall, CompletionStage<KvCommand.Run>> programs,
             Function<StatusRequest, StatusReply.Builder> status,
             Supplier<ClusterHealthReply> health,
             ReplicaState replica,
             Failures failures) {
         this.database = database;
         this.watches = watches;
+        this.programs = programs;
         this.status = status;
         this.replica = replica;
         this.failures = failures;
         answer(KvMethod.WRITE, this::write);
+        answer(KvMethod.QUERY, this::programQuery);
         answer(KvMethod.READ_VERSION, this::readVersion);
         answer(KvMethod.GET, request -> get(request).thenApply(DatabaseService::found));
         answer(KvMethod.RANGE, request -> range(request).thenApply(DatabaseService::entries));
@@ -233,8 +243,29 @@ public final class DatabaseService implements KvService {
     }
 
     private CompletionStage<WriteReply> write(WriteRequest request) {
+        Optional<ProgramCall> call = Commands.call(request);
+        if (call.isPresent()) {
+            return programCall(call.get(), Commands.session(request));
+        }
         return database.execute(Commands.action(request), Commands.session(request))
                 .thenApply(version -> WriteReply.newBuilder().setVersion(version).build());
+    }
+
+    private CompletionStage<WriteReply> programCall(
+            ProgramCall call, Optional<SessionCall> session) {
+        return programs.apply(call)
+                .thenCompose(run -> database.run(run, session))
+                .thenApply(
+                        done ->
+                                WriteReply.newBuilder()
+                                        .setVersion(done.version())
+                                        .setReply(proto(done.reply()))
+                                        .build());
+    }
+
+    private CompletionStage<QueryReply> programQuery(QueryRequest request) {
+        return database.query(Commands.call(request.getProgramCall()), mode(request.getFreshness()))
+                .thenApply(reply -> QueryReply.newBuilder().setReply(proto(reply)).build());
     }
 
     private CompletionStage<ReadVersionReply> readVersion(ReadVersionRequest request) {

@@ -6,6 +6,7 @@ import io.quorate.api.Member;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.KvException;
 import io.quorate.kv.OutcomeUnknownException;
+import io.quorate.kv.ProgramMissingException;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.v1.ErrorDetail;
 import java.util.Map;
@@ -94,6 +95,9 @@ public final class Failures {
                         : failure;
         if (cause instanceof KvException invalid) {
             return detail(invalid.error().code(), invalid.error().message());
+        }
+        if (cause instanceof ProgramMissingException) {
+            return detail(KvErrorCode.PROGRAM_MISSING, String.valueOf(cause.getMessage()));
         }
         if (cause instanceof OutcomeUnknownException unknown) {
             return ErrorDetail.newBuilder()

@@ -11,8 +11,10 @@ import io.quorate.kv.KvCommand;
 import io.quorate.kv.KvDatabase;
 import io.quorate.kv.KvError;
 import io.quorate.kv.KvException;
+import io.quorate.kv.KvOutcome;
 import io.quorate.kv.KvStatistics;
 import io.quorate.kv.OutcomeUnknownException;
+import io.quorate.kv.ProgramCall;
 import io.quorate.kv.RangeQuery;
 import io.quorate.kv.RangeResult;
 import io.quorate.kv.SessionCall;
@@ -67,7 +69,11 @@ public final class FaultyDatabase implements KvDatabase {
             return database.execute(action, session);
         }
         if (fault.get() == Fault.Kind.TIMEOUT) {
-            return database.execute(action, session).thenApply(FaultyDatabase::lost);
+            return database.execute(action, session)
+                    .thenApply(
+                            version -> {
+                                throw lost(version);
+                            });
         }
         if (fault.get() == Fault.Kind.CONFLICT && action instanceof KvCommand.Commit commit) {
             long read = commit.transaction().readVersion().orElse(0);
@@ -78,9 +84,25 @@ public final class FaultyDatabase implements KvDatabase {
         return CompletableFuture.failedStage(failure(fault.get()));
     }
 
+    @Override
+    public CompletionStage<KvOutcome.Replied> run(
+            KvCommand.Run run, Optional<SessionCall> session) {
+        Optional<Fault.Kind> fault = faults.next(Fault.Operation.WRITE);
+        if (fault.isEmpty()) {
+            return database.run(run, session);
+        }
+        return fault.get() == Fault.Kind.TIMEOUT
+                ? database.run(run, session)
+                        .thenApply(
+                                replied -> {
+                                    throw lost(replied.version());
+                                })
+                : CompletableFuture.failedStage(failure(fault.get()));
+    }
+
     /** Hides the version at which the write was done. */
-    private static Long lost(Long version) {
-        throw new OutcomeUnknownException("a simulated loss of the answer of version " + version);
+    private static RuntimeException lost(long version) {
+        return new OutcomeUnknownException("a simulated loss of the answer of version " + version);
     }
 
     private static RuntimeException failure(Fault.Kind kind) {
@@ -99,6 +121,11 @@ public final class FaultyDatabase implements KvDatabase {
             Fault.Operation operation, Supplier<CompletionStage<T>> read) {
         Optional<Fault.Kind> fault = faults.next(operation);
         return fault.isEmpty() ? read.get() : CompletableFuture.failedStage(failure(fault.get()));
+    }
+
+    @Override
+    public CompletionStage<Bytes> query(ProgramCall call, ReadMode mode) {
+        return reading(Fault.Operation.GET, () -> database.query(call, mode));
     }
 
     @Override

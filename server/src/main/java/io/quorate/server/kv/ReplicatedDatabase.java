@@ -18,6 +18,7 @@ import io.quorate.kv.KvOperationCodec;
 import io.quorate.kv.KvOutcome;
 import io.quorate.kv.KvStatistics;
 import io.quorate.kv.OutcomeUnknownException;
+import io.quorate.kv.ProgramCall;
 import io.quorate.kv.RangeQuery;
 import io.quorate.kv.RangeResult;
 import io.quorate.kv.SessionCall;
@@ -28,6 +29,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +40,7 @@ public final class ReplicatedDatabase implements KvDatabase {
     private final ConsensusEngine engine;
     private final VersionedStore store;
     private final CommandCheck check;
+    private final ExpiryReads reads;
     private final Executor readers;
     private final SharedReads linearizable;
     private final Executor watchers;
@@ -62,6 +65,7 @@ public final class ReplicatedDatabase implements KvDatabase {
         this.engine = engine;
         this.store = store;
         this.check = new CommandCheck(limits);
+        this.reads = new ExpiryReads(store, limits, clockMillis);
         this.readers = readers;
         this.linearizable = new SharedReads(() -> engine.read(ReadMode.LINEARIZABLE), readers);
         this.watchers = watchers;
@@ -97,6 +101,17 @@ public final class ReplicatedDatabase implements KvDatabase {
 
     @Override
     public CompletionStage<Long> execute(KvCommand.Action action, Optional<SessionCall> session) {
+        return propose(action, session, Outcomes::version);
+    }
+
+    @Override
+    public CompletionStage<KvOutcome.Replied> run(
+            KvCommand.Run run, Optional<SessionCall> session) {
+        return propose(run, session, Outcomes::reply);
+    }
+
+    private <T> CompletionStage<T> propose(
+            KvCommand.Action action, Optional<SessionCall> session, Function<KvOutcome, T> answer) {
         ConsensusError why = refusal;
         if (why != null) {
             return CompletableFuture.failedStage(why.asException());
@@ -112,32 +127,32 @@ public final class ReplicatedDatabase implements KvDatabase {
         } catch (KvException e) {
             return CompletableFuture.failedStage(e);
         }
-        return engine.propose(encoded).thenApply(ReplicatedDatabase::version);
+        return engine.propose(encoded).thenApply(result -> answer.apply(outcome(result)));
+    }
+
+    @Override
+    public CompletionStage<Bytes> query(ProgramCall call, ReadMode mode) {
+        return reads.query(call, mode, this::read);
     }
 
     @Override
     public CompletionStage<Long> readVersion(ReadMode mode) {
-        return readPoint(mode, store::appliedPosition);
+        return reads.readVersion(mode, this::readPoint);
     }
 
-    private static Long version(ProposalResult result) {
+    private static KvOutcome outcome(ProposalResult result) {
         if (result instanceof ProposalResult.Refused refused) {
             throw refused.error().asException();
         }
         if (result instanceof ProposalResult.Unknown unknown) {
             throw new OutcomeUnknownException(unknown.error());
         }
-        KvOutcome outcome =
-                KvOperationCodec.decodeOutcome(((ProposalResult.Decided) result).result());
-        if (outcome instanceof KvOutcome.Rejected rejected) {
-            throw new KvException(rejected.error());
-        }
-        return ((KvOutcome.Done) outcome).version();
+        return KvOperationCodec.decodeOutcome(((ProposalResult.Decided) result).result());
     }
 
     @Override
     public CompletionStage<Optional<Bytes>> get(String columnFamily, Bytes key, ReadMode mode) {
-        return readPoint(mode, () -> store.get(columnFamily, key));
+        return reads.get(columnFamily, key, mode, this::readPoint);
     }
 
     @Override
@@ -173,7 +188,7 @@ public final class ReplicatedDatabase implements KvDatabase {
 
     @Override
     public CompletionStage<RangeResult> range(RangeQuery query, ReadMode mode) {
-        return read(mode, () -> store.range(query));
+        return reads.range(query, mode, this::read);
     }
 
     @Override

@@ -15,6 +15,7 @@ import io.quorate.kv.KvOutcome;
 import io.quorate.kv.KvStatistics;
 import io.quorate.kv.OutcomeUnknownException;
 import io.quorate.kv.PositionedCommand;
+import io.quorate.kv.ProgramCall;
 import io.quorate.kv.RangeQuery;
 import io.quorate.kv.RangeResult;
 import io.quorate.kv.SessionCall;
@@ -29,6 +30,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,10 +44,11 @@ public final class StandaloneDatabase implements KvDatabase {
     private static final int WRITES_PENDING_MAX = 16_384;
     private static final int BATCH_MAX = 1024;
 
-    private record Write(KvCommand command, CompletableFuture<Long> outcome) {}
+    private record Write(KvCommand command, CompletableFuture<KvOutcome> outcome) {}
 
     private final VersionedStore store;
     private final CommandCheck check;
+    private final ExpiryReads reads;
     private final Executor readers;
     private final Executor watchers;
     private final LongSupplier clockMillis;
@@ -70,6 +73,7 @@ public final class StandaloneDatabase implements KvDatabase {
             LongSupplier clockMillis) {
         this.store = store;
         this.check = new CommandCheck(limits);
+        this.reads = new ExpiryReads(store, limits, clockMillis);
         this.readers = readers;
         this.watchers = watchers;
         this.clockMillis = clockMillis;
@@ -84,6 +88,17 @@ public final class StandaloneDatabase implements KvDatabase {
 
     @Override
     public CompletionStage<Long> execute(KvCommand.Action action, Optional<SessionCall> session) {
+        return enqueue(action, session).thenApply(Outcomes::version);
+    }
+
+    @Override
+    public CompletionStage<KvOutcome.Replied> run(
+            KvCommand.Run run, Optional<SessionCall> session) {
+        return enqueue(run, session).thenApply(Outcomes::reply);
+    }
+
+    private CompletionStage<KvOutcome> enqueue(
+            KvCommand.Action action, Optional<SessionCall> session) {
         Optional<ConsensusError> noWrites = writesRefusal;
         if (noWrites.isPresent()) {
             return CompletableFuture.failedStage(noWrites.get().asException());
@@ -150,7 +165,7 @@ public final class StandaloneDatabase implements KvDatabase {
             return;
         }
         for (int i = 0; i < outcomes.size(); i++) {
-            complete(batch.get(i).outcome, outcomes.get(i));
+            batch.get(i).outcome.complete(outcomes.get(i));
         }
     }
 
@@ -170,22 +185,24 @@ public final class StandaloneDatabase implements KvDatabase {
         return commands;
     }
 
-    private static void complete(CompletableFuture<Long> future, KvOutcome outcome) {
-        if (outcome instanceof KvOutcome.Done done) {
-            future.complete(done.version());
-        } else {
-            future.completeExceptionally(new KvException(((KvOutcome.Rejected) outcome).error()));
-        }
+    /** The store of a node that runs alone is fresh in every mode. */
+    private <T> CompletionStage<T> read(ReadMode mode, Supplier<T> query) {
+        return CompletableFuture.supplyAsync(query, readers);
     }
 
     @Override
     public CompletionStage<Optional<Bytes>> get(String columnFamily, Bytes key, ReadMode mode) {
-        return CompletableFuture.supplyAsync(() -> store.get(columnFamily, key), readers);
+        return reads.get(columnFamily, key, mode, this::read);
+    }
+
+    @Override
+    public CompletionStage<Bytes> query(ProgramCall call, ReadMode mode) {
+        return reads.query(call, mode, this::read);
     }
 
     @Override
     public CompletionStage<Long> readVersion(ReadMode mode) {
-        return CompletableFuture.supplyAsync(store::appliedPosition, readers);
+        return reads.readVersion(mode, this::read);
     }
 
     @Override
@@ -207,7 +224,7 @@ public final class StandaloneDatabase implements KvDatabase {
 
     @Override
     public CompletionStage<RangeResult> range(RangeQuery query, ReadMode mode) {
-        return CompletableFuture.supplyAsync(() -> store.range(query), readers);
+        return reads.range(query, mode, this::read);
     }
 
     @Override

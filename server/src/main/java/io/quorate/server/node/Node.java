@@ -40,6 +40,7 @@ import io.quorate.server.kv.Watches;
 import io.quorate.server.log.EventLog;
 import io.quorate.server.observe.NodeView;
 import io.quorate.server.observe.Observer;
+import io.quorate.server.program.NodePrograms;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Map;
@@ -64,6 +65,9 @@ public final class Node implements AutoCloseable {
 
     /** The group of the messages between clocks; that of {@link ToldAddresses} is in between. */
     private static final int CLOCKS = GROUP + 2;
+
+    /** The group of the lists of programs. */
+    private static final int PROGRAMS = GROUP + 8;
 
     private final NodeConfig config;
     private final ApplicationContext context;
@@ -152,12 +156,13 @@ public final class Node implements AutoCloseable {
             transport = context.getBean(Transport.class);
             engine = context.getBean(SwitchableEngine.class);
             engine.addListener(new EventLog());
-            stop.watch(engine);
+            stop.watch(engine, programs()::reportWaiting);
             if (observer != null) {
                 engine.addListener(observer.events());
             }
             engine.start();
             EngineNotices.watch(config, engine, observer);
+            programs().exchange(transport, PROGRAMS);
             transport.start();
             ConsensusEngine compared = engine;
             context.getBean(Clocks.class)
@@ -193,6 +198,7 @@ public final class Node implements AutoCloseable {
         // Its uptime begins.
         context.getBean(Footprint.class);
         context.getBean(HistoryRelease.class).start();
+        programs().startTicks();
         if (observer != null) {
             observer.show(
                     config.httpAddress(),
@@ -202,6 +208,10 @@ public final class Node implements AutoCloseable {
                     gate);
         }
         stop.handle(this::stopServing);
+    }
+
+    private NodePrograms programs() {
+        return context.getBean(NodePrograms.class);
     }
 
     private void watchDisk() {
@@ -226,6 +236,7 @@ public final class Node implements AutoCloseable {
         return new DatabaseService(
                 database,
                 served,
+                programs()::command,
                 request -> withPast(request, statusReply(clientAddress)),
                 () -> clusterHealth(protocol, clientAddress),
                 replicaState(),
@@ -255,7 +266,8 @@ public final class Node implements AutoCloseable {
                 new AdminService(
                         engine,
                         sent,
-                        Providers.transports().named(config.transport())::addressProblem));
+                        Providers.transports().named(config.transport())::addressProblem,
+                        programs()::checkNewcomer));
     }
 
     /** The view of this node for the pages over HTTP. */
@@ -393,7 +405,7 @@ public final class Node implements AutoCloseable {
         StatusReply.Builder status =
                 context.getBean(DiskWatch.class).addTo(ownStatus(clientAddress));
         return context.getBean(Footprint.class)
-                .addTo(status)
+                .addTo(programs().addTo(status))
                 .setPage(addresses.page(httpAddress()));
     }
 

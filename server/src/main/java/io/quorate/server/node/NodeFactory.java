@@ -36,9 +36,11 @@ import io.quorate.server.disk.DiskWatch;
 import io.quorate.server.kv.HistoryRelease;
 import io.quorate.server.kv.ReplicatedDatabase;
 import io.quorate.server.kv.StandaloneDatabase;
+import io.quorate.server.program.NodePrograms;
 import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.util.Objects;
+import java.util.Optional;
 
 /** Creates the parts of a node, each by its name in the config. */
 @Factory
@@ -192,6 +194,23 @@ final class NodeFactory {
                         readers,
                         readers.forWatches(),
                         clocks::proposedMillis);
+    }
+
+    @Singleton
+    @Bean(preDestroy = "close")
+    NodePrograms programs(
+            NodeConfig config,
+            VersionedStore store,
+            KvDatabase database,
+            Clocks clocks,
+            jakarta.inject.Provider<ConsensusEngine> engine) {
+        boolean alone = config.mode() == DeploymentMode.STANDALONE;
+        return new NodePrograms(
+                config,
+                store.programs(),
+                database,
+                clocks,
+                alone ? Optional.empty() : Optional.of(engine.get()));
     }
 
     @Singleton

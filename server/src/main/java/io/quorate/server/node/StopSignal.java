@@ -6,6 +6,7 @@ import io.quorate.api.EngineEvent;
 import io.quorate.api.NodeId;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,11 +30,11 @@ final class StopSignal {
         failure.complete(why);
     }
 
-    /** Raises the signal when an engine fails. */
-    void watch(ConsensusEngine engine) {
+    /** Raises the signal when an engine fails, unless the node then waits for its operator. */
+    void watch(ConsensusEngine engine, BooleanSupplier waits) {
         engine.addListener(
                 event -> {
-                    if (event.kind() == EngineEvent.Kind.FAILED) {
+                    if (event.kind() == EngineEvent.Kind.FAILED && !waits.getAsBoolean()) {
                         raise(
                                 engine.status()
                                         .failure()

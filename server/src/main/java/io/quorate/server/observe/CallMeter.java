@@ -7,6 +7,7 @@ import io.quorate.api.ConsensusException;
 import io.quorate.kv.KvError;
 import io.quorate.kv.KvException;
 import io.quorate.kv.OutcomeUnknownException;
+import io.quorate.kv.ProgramMissingException;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Locale;
@@ -127,7 +128,9 @@ final class CallMeter {
         if (cause instanceof OutcomeUnknownException) {
             return Outcome.UNKNOWN;
         }
-        return cause instanceof ConsensusException ? Outcome.REFUSED : Outcome.FAILED;
+        return cause instanceof ConsensusException || cause instanceof ProgramMissingException
+                ? Outcome.REFUSED
+                : Outcome.FAILED;
     }
 
     /** The calls that ended since the last interval. Called by one thread. */

@@ -8,7 +8,9 @@ import io.quorate.kv.Fault;
 import io.quorate.kv.HeldVersion;
 import io.quorate.kv.KvCommand;
 import io.quorate.kv.KvDatabase;
+import io.quorate.kv.KvOutcome;
 import io.quorate.kv.KvStatistics;
+import io.quorate.kv.ProgramCall;
 import io.quorate.kv.RangeQuery;
 import io.quorate.kv.RangeResult;
 import io.quorate.kv.SessionCall;
@@ -47,6 +49,17 @@ final class MeteredDatabase implements KvDatabase {
     @Override
     public CompletionStage<Long> execute(KvCommand.Action action, Optional<SessionCall> session) {
         return metered(writes, () -> database.execute(action, session));
+    }
+
+    @Override
+    public CompletionStage<KvOutcome.Replied> run(
+            KvCommand.Run run, Optional<SessionCall> session) {
+        return metered(writes, () -> database.run(run, session));
+    }
+
+    @Override
+    public CompletionStage<Bytes> query(ProgramCall call, ReadMode mode) {
+        return metered(reads, () -> database.query(call, mode));
     }
 
     @Override

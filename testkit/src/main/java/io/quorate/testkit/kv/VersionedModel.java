@@ -167,6 +167,16 @@ final class VersionedModel {
         }
 
         @Override
+        public KvOutcome onRun(KvCommand.Run run) {
+            throw new UnsupportedOperationException("the model has no programs");
+        }
+
+        @Override
+        public KvOutcome onTick(KvCommand.Tick tick) {
+            return new KvOutcome.Done(version);
+        }
+
+        @Override
         public KvOutcome onPut(KvOperation.Put put) {
             return single(new Mutation.Put(put.columnFamily(), put.key(), put.value()));
         }

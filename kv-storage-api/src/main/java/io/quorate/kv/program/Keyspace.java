@@ -1,0 +1,42 @@
+package io.quorate.kv.program;
+
+import io.quorate.api.Bytes;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Ordered keys with values and deadlines. A key is gone once the group's time reaches its deadline.
+ *
+ * <p>A change throws a {@link io.quorate.kv.KvException} in a query, and if it breaks a limit.
+ */
+public interface Keyspace {
+
+    /** The deadline of a key that does not expire. */
+    long NEVER = Long.MAX_VALUE;
+
+    /**
+     * A key that exists.
+     *
+     * @param deadlineMillis the group's time at which it expires, or {@link #NEVER}
+     */
+    record Item(Bytes key, Bytes value, long deadlineMillis) {}
+
+    Optional<Item> get(Bytes key);
+
+    /** Sets a key, and removes its deadline. */
+    default void put(Bytes key, Bytes value) {
+        put(key, value, NEVER);
+    }
+
+    /** Sets a key and its deadline. A deadline that is reached already removes the key. */
+    void put(Bytes key, Bytes value, long deadlineMillis);
+
+    /** Removes a key, whether it exists or not. */
+    void delete(Bytes key);
+
+    /**
+     * Visits the keys from {@code first} on in order, while the visitor returns true. The visitor
+     * may change the key that it is given.
+     */
+    void scan(Bytes first, Predicate<Item> visitor);
+}

@@ -1,0 +1,36 @@
+package io.quorate.kv.program;
+
+import io.quorate.api.Bytes;
+import java.util.List;
+
+/**
+ * A function that every replica runs at the same position of the log. It is found by {@link
+ * java.util.ServiceLoader}, and called by name.
+ *
+ * <p>Its changes and its reply must depend on its arguments and its context alone: no clock,
+ * randomness, I/O or mutable field. Several threads may run it at the same time. No other command
+ * is applied during a call, so calls must be short.
+ */
+public interface KvProgram {
+
+    /** The name that clients call: a lower-case letter, then up to 31 more, digits or '-'. */
+    String name();
+
+    /**
+     * The version of its behaviour, from 1 up. The log names it, so a version never changes once it
+     * was called. A node can have several versions; a call runs the newest one that all members
+     * have. A version must read the data of all earlier ones.
+     */
+    default int version() {
+        return 1;
+    }
+
+    /**
+     * Runs a call or a query, and returns the reply. All changes take effect together.
+     *
+     * <p>If it throws an exception, nothing changes. The caller then gets the error of a {@link
+     * io.quorate.kv.KvException}, or else the name of the exception's class. An {@link Error} may
+     * depend on the machine, so it stops the node.
+     */
+    Bytes run(ProgramContext context, List<Bytes> arguments);
+}

@@ -1,0 +1,81 @@
+package io.quorate.kv.program;
+
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
+import io.quorate.kv.KvException;
+import io.quorate.kv.ProgramId;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.ServiceConfigurationError;
+import java.util.ServiceLoader;
+
+/** The programs of a node, by name and version. {@link TimeToLive} is always among them. */
+public final class Programs {
+
+    private final Map<ProgramId, KvProgram> programs = new LinkedHashMap<>();
+
+    private Programs(Iterable<? extends KvProgram> found) {
+        add(new TimeToLive());
+        found.forEach(this::add);
+    }
+
+    /**
+     * The given programs.
+     *
+     * @throws IllegalArgumentException if a name or version is invalid, or two programs share both
+     */
+    public static Programs of(KvProgram... programs) {
+        return new Programs(List.of(programs));
+    }
+
+    /**
+     * The programs on the class path or module path.
+     *
+     * @throws io.quorate.api.ConsensusException if one cannot be loaded, or as {@link #of}; the
+     *     message names the class
+     */
+    public static Programs onClassPath() {
+        try {
+            return new Programs(ServiceLoader.load(KvProgram.class));
+        } catch (ServiceConfigurationError | LinkageError | IllegalArgumentException e) {
+            throw new ConsensusException(
+                    new ConsensusError.Invalid("a program cannot be loaded: " + e.getMessage()), e);
+        }
+    }
+
+    private void add(KvProgram program) {
+        String type = program.getClass().getName();
+        ProgramId id;
+        try {
+            id = new ProgramId(program.name(), program.version());
+        } catch (KvException e) {
+            throw new IllegalArgumentException(type + ": " + e.getMessage(), e);
+        }
+        KvProgram other = programs.putIfAbsent(id, program);
+        if (other != null) {
+            throw new IllegalArgumentException(
+                    other.getClass().getName()
+                            + " and "
+                            + type
+                            + " are both "
+                            + id
+                            + "; remove one of them");
+        }
+    }
+
+    /** All versions of all programs. */
+    public Map<ProgramId, KvProgram> all() {
+        return Collections.unmodifiableMap(programs);
+    }
+
+    /** The versions of one program, the newest first. */
+    public List<ProgramId> named(String name) {
+        return programs.keySet().stream()
+                .filter(id -> id.name().equals(name))
+                .sorted(Comparator.comparingInt(ProgramId::version).reversed())
+                .toList();
+    }
+}

@@ -1,0 +1,85 @@
+package io.quorate.kv.state;
+
+import io.quorate.api.Bytes;
+import io.quorate.kv.KeyRange;
+import io.quorate.kv.KvError;
+import io.quorate.kv.KvException;
+import io.quorate.kv.KvLimits;
+import io.quorate.kv.program.Keyspace;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * A column family of clients as a program sees it.
+ *
+ * <p>Invariant: a key is hidden only by deleting it, so plain reads, old versions and watches agree
+ * with programs. A call deletes the expired keys that it meets; a query shows them.
+ */
+record FamilyKeys(String family, StoredTable deadlines, RunClock clock, KvLimits limits)
+        implements Keyspace {
+
+    private Draft draft() {
+        return deadlines.draft();
+    }
+
+    @Override
+    public Optional<Item> get(Bytes key) {
+        return draft().get(family, key).flatMap(value -> show(key, value));
+    }
+
+    private Optional<Item> show(Bytes key, Bytes value) {
+        long deadline = deadlines.deadline(key);
+        if (draft().isWritable() && clock.hasPassed(deadline)) {
+            remove(key);
+            return Optional.empty();
+        }
+        clock.shownPlain(deadline);
+        return Optional.of(new Item(key, value, deadline));
+    }
+
+    @Override
+    public void put(Bytes key, Bytes value, long deadlineMillis) {
+        require(limits.problemWithKey(key).or(() -> limits.problemWithValue(value)));
+        if (clock.hasPassed(deadlineMillis)) {
+            remove(key);
+            return;
+        }
+        draft().requireRoom();
+        draft().put(family, copy(key), value);
+        if (deadlineMillis == NEVER) {
+            deadlines.delete(key);
+        } else {
+            deadlines.put(key, Bytes.utf8(family), deadlineMillis);
+        }
+    }
+
+    @Override
+    public void delete(Bytes key) {
+        require(limits.problemWithKey(key));
+        remove(key);
+    }
+
+    private void remove(Bytes key) {
+        draft().requireRoom();
+        draft().delete(family, copy(key));
+        deadlines.delete(key);
+    }
+
+    /** The history keeps the key in memory, and must not keep a larger array that it is part of. */
+    private static Bytes copy(Bytes key) {
+        return Bytes.wrap(key.toByteArray());
+    }
+
+    private static void require(Optional<KvError> problem) {
+        if (problem.isPresent()) {
+            throw new KvException(problem.get());
+        }
+    }
+
+    @Override
+    public void scan(Bytes first, Predicate<Item> visitor) {
+        draft().forEach(
+                        new KeyRange(family, first, Optional.empty()),
+                        (key, value) -> show(key, value).map(visitor::test).orElse(true));
+    }
+}

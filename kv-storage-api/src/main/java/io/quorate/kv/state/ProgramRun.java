@@ -1,0 +1,88 @@
+package io.quorate.kv.state;
+
+import io.quorate.api.Bytes;
+import io.quorate.kv.KvError;
+import io.quorate.kv.KvException;
+import io.quorate.kv.KvLimits;
+import io.quorate.kv.KvOutcome;
+import io.quorate.kv.program.Keyspace;
+import io.quorate.kv.program.KvProgram;
+import io.quorate.kv.program.ProgramContext;
+import io.quorate.kv.program.ProgramTable;
+import java.util.List;
+import java.util.Random;
+import java.util.regex.Pattern;
+
+/** One run of a program, as a call or as a query. Its changes stay in the draft. */
+record ProgramRun(
+        KvProgram program,
+        Draft draft,
+        RunClock clock,
+        long version,
+        KvLimits limits,
+        Random random)
+        implements ProgramContext {
+
+    private static final System.Logger LOG = System.getLogger(ProgramRun.class.getName());
+    private static final Pattern TABLE = Pattern.compile("[a-z0-9-]{1,24}");
+
+    /** Runs the program. Throws if the store has failed, or a query has met an overdue key. */
+    KvOutcome outcome(List<Bytes> arguments) {
+        KvOutcome outcome;
+        try {
+            outcome = new KvOutcome.Replied(version, checked(program.run(this, arguments)));
+        } catch (KvException e) {
+            outcome = new KvOutcome.Rejected(e.error());
+        } catch (Exception e) {
+            LOG.log(System.Logger.Level.WARNING, "program '" + program.name() + "' failed", e);
+            // Sessions store the text, and the message of an exception can differ between JVMs.
+            outcome =
+                    new KvOutcome.Rejected(
+                            new KvError.Invalid(
+                                    "program '"
+                                            + program.name()
+                                            + "' failed with "
+                                            + e.getClass().getName()
+                                            + " and changed nothing; the node's log has details"));
+        }
+        draft.requireSoundStore();
+        clock.requireNoneOverdue();
+        return outcome;
+    }
+
+    private Bytes checked(Bytes reply) {
+        if (reply.size() > REPLY_BYTES_MAX) {
+            throw new KvException(
+                    new KvError.TooLarge("a program's reply", reply.size(), REPLY_BYTES_MAX));
+        }
+        if (draft.isWritable()) {
+            draft.requireRoom();
+        }
+        return reply;
+    }
+
+    @Override
+    public long timeMillis() {
+        return clock.millis();
+    }
+
+    @Override
+    public ProgramTable table(String name) {
+        if (!TABLE.matcher(name).matches()) {
+            throw new KvException(
+                    new KvError.Invalid(
+                            "table '"
+                                    + name
+                                    + "' is not 1 to 24 lower-case letters, digits or '-'"));
+        }
+        return new TableKeys(StoredTable.ofProgram(draft, program.name(), name), clock);
+    }
+
+    @Override
+    public Keyspace columnFamily(String name) {
+        long incarnation =
+                draft.incarnation(name)
+                        .orElseThrow(() -> new KvException(new KvError.UnknownColumnFamily(name)));
+        return new FamilyKeys(name, StoredTable.ofDeadlines(draft, incarnation), clock, limits);
+    }
+}

@@ -1,0 +1,222 @@
+package io.quorate.kv.state;
+
+import io.quorate.api.Bytes;
+import io.quorate.kv.KvCommand;
+import io.quorate.kv.KvError;
+import io.quorate.kv.KvException;
+import io.quorate.kv.KvLimits;
+import io.quorate.kv.KvOutcome;
+import io.quorate.kv.KvStore;
+import io.quorate.kv.KvView;
+import io.quorate.kv.ProgramCall;
+import io.quorate.kv.ProgramId;
+import io.quorate.kv.ProgramMissingException;
+import io.quorate.kv.program.Keyspace;
+import io.quorate.kv.program.KvProgram;
+import io.quorate.kv.program.Programs;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The programs and deadlines of a {@link VersionedStore}. Any thread may call the public methods.
+ *
+ * <p>Some take {@code nodeMillis}, the node's estimate of the group's time. They throw an {@link
+ * OverdueException} if a key that they concern has expired by that time, and is not gone yet. With
+ * 0 they never do.
+ */
+public final class ProgramState {
+
+    private final KvStore store;
+    private final Programs available;
+    private final Tables tables;
+    private final Transactions transactions;
+    private volatile Map<String, ProgramUse> used = Map.of();
+    private volatile Deadlines deadlines = new Deadlines(0, Keyspace.NEVER, Keyspace.NEVER);
+    private volatile @Nullable ProgramId awaited;
+
+    ProgramState(KvStore store, Programs available, Tables tables, Transactions transactions) {
+        this.store = store;
+        this.available = available;
+        this.tables = tables;
+        this.transactions = transactions;
+    }
+
+    void load(KvView view) {
+        tables.load(view);
+        Map<String, ProgramUse> stored = new HashMap<>();
+        if (StateRecords.exist(view)) {
+            StateRecords.forEach(
+                    view,
+                    Layout.PROGRAMS,
+                    (name, use) ->
+                            stored.put(name.toUtf8(), ProgramUse.decode(name.toUtf8(), use)));
+        }
+        used = Map.copyOf(stored);
+    }
+
+    /** The programs that this node has. */
+    public Programs available() {
+        return available;
+    }
+
+    /** The programs that the group has called, by name. */
+    public Map<String, ProgramUse> used() {
+        return used;
+    }
+
+    /**
+     * The program of a decided call that this node lacks. The node applies nothing from there on.
+     */
+    public Optional<ProgramId> awaited() {
+        return Optional.ofNullable(awaited);
+    }
+
+    /** The deadlines of the stored state. */
+    public Deadlines deadlines() {
+        return deadlines;
+    }
+
+    /** Called when changes are stored, and so visible to queries. */
+    void publish(long groupMillis) {
+        deadlines =
+                new Deadlines(
+                        groupMillis,
+                        tables.nextDeadline(name -> true),
+                        tables.nextDeadline(StoredTable::holdsDeadlines));
+    }
+
+    /**
+     * Checks that a decided command can be applied here. Skipping it would make this replica
+     * differ.
+     */
+    void requireAvailable(KvCommand.Action action) {
+        if (action instanceof KvCommand.Run run && !available.all().containsKey(run.program())) {
+            awaited = run.program();
+            throw new ProgramMissingException("this node lacks " + run.program());
+        }
+    }
+
+    KvOutcome run(long version, KvCommand.Run run, long groupMillis, Changes changes) {
+        ProgramUse last = used.get(run.program().name());
+        if (last != null && last.program().version() > run.program().version()) {
+            return new KvOutcome.Rejected(
+                    new KvError.Invalid("a newer version of the program is in use; call it again"));
+        }
+        ProgramUse use = new ProgramUse(run.program(), run.members());
+        if (!use.equals(last)) {
+            record(use, changes);
+        }
+        KvProgram program = Objects.requireNonNull(available.all().get(run.program()));
+        Draft draft = transactions.draft(changes);
+        KvOutcome outcome =
+                new ProgramRun(
+                                program,
+                                draft,
+                                new RunClock(groupMillis, 0),
+                                version,
+                                run.limits(),
+                                random(version))
+                        .outcome(run.arguments());
+        if (outcome instanceof KvOutcome.Replied) {
+            transactions.write(version, draft, changes);
+        }
+        return outcome;
+    }
+
+    /**
+     * Java specifies the algorithm of {@link Random}. Its first numbers are alike for neighbouring
+     * seeds, so the seed is mixed.
+     */
+    private static Random random(long version) {
+        long spread = version * 0x9E3779B97F4A7C15L;
+        return new Random(spread ^ (spread >>> 29));
+    }
+
+    private void record(ProgramUse use, Changes changes) {
+        Map<String, ProgramUse> all = new HashMap<>(used);
+        all.put(use.program().name(), use);
+        used = Map.copyOf(all);
+        changes.put(Layout.program(use.program().name()), use.encode());
+    }
+
+    KvOutcome tick(long version, long groupMillis, Changes changes) {
+        Draft draft = transactions.draft(changes);
+        tables.expire(groupMillis, draft);
+        transactions.write(version, draft, changes);
+        return new KvOutcome.Done(version);
+    }
+
+    /**
+     * Runs a program that only reads, in the version of its last call if this node has that.
+     *
+     * @throws KvException if the program fails
+     * @throws ProgramMissingException if this node has no version that can read its data
+     */
+    public Bytes query(ProgramCall call, KvLimits limits, long nodeMillis) {
+        KvOutcome outcome =
+                store.read(
+                        view -> {
+                            RunClock clock =
+                                    new RunClock(StateRecords.meta(view).nowMillis(), nodeMillis);
+                            return new ProgramRun(
+                                            reader(call.program()),
+                                            Draft.ofQuery(view),
+                                            clock,
+                                            view.position(),
+                                            limits,
+                                            ThreadLocalRandom.current())
+                                    .outcome(call.arguments());
+                        });
+        if (outcome instanceof KvOutcome.Rejected rejected) {
+            throw new KvException(rejected.error());
+        }
+        return ((KvOutcome.Replied) outcome).reply();
+    }
+
+    private KvProgram reader(String name) {
+        ProgramUse last = used.get(name);
+        KvProgram same = last == null ? null : available.all().get(last.program());
+        if (same != null) {
+            return same;
+        }
+        return available.named(name).stream()
+                .filter(id -> last == null || id.version() > last.program().version())
+                .findFirst()
+                .map(available.all()::get)
+                .orElseThrow(
+                        () ->
+                                new ProgramMissingException(
+                                        "this node lacks "
+                                                + (last == null
+                                                        ? "program '" + name + "'"
+                                                        : last.program())));
+    }
+
+    /** Checks the keys of all column families of clients. */
+    public void requireNoneOverdue(long nodeMillis) {
+        if (deadlines.nextPlain() <= nodeMillis) {
+            throw new OverdueException(OverdueException.NONE, nodeMillis);
+        }
+    }
+
+    /** Checks one key of clients. */
+    public void requireNotOverdue(String columnFamily, Bytes key, long nodeMillis) {
+        if (deadlines.nextPlain() <= nodeMillis) {
+            long deadline = store.read(view -> deadline(Draft.ofQuery(view), columnFamily, key));
+            if (deadline <= nodeMillis) {
+                throw new OverdueException(OverdueException.NONE, deadline);
+            }
+        }
+    }
+
+    private static long deadline(Draft draft, String columnFamily, Bytes key) {
+        return draft.incarnation(columnFamily)
+                .map(created -> StoredTable.ofDeadlines(draft, created).deadline(key))
+                .orElse(Keyspace.NEVER);
+    }
+}

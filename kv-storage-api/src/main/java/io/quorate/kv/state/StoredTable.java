@@ -1,0 +1,135 @@
+package io.quorate.kv.state;
+
+import io.quorate.api.Bytes;
+import io.quorate.kv.ColumnFamilies;
+import io.quorate.kv.KeyRange;
+import io.quorate.kv.program.Keyspace;
+import io.quorate.kv.program.Keyspace.Item;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Keys with deadlines in a hidden column family, expired or not. Each key is stored as {@code r
+ * key}, with its deadline and its value. The entries {@code d deadline key} order the keys that
+ * expire, and {@code m} is the {@link TableSummary}.
+ *
+ * <p>A table belongs to a program, or holds the deadlines of one column family of clients. Then its
+ * values are the name of that column family.
+ */
+record StoredTable(Draft draft, String family) {
+
+    private static final String OF_PROGRAM = ColumnFamilies.HIDDEN_PREFIX + "p.";
+    private static final String OF_DEADLINES = ColumnFamilies.HIDDEN_PREFIX + "ttl.";
+    private static final Bytes ROWS = Bytes.utf8("r");
+    private static final Bytes DEADLINES = Bytes.utf8("d");
+    private static final Optional<Bytes> DEADLINES_END = Optional.of(Bytes.utf8("e"));
+
+    static StoredTable ofProgram(Draft draft, String program, String name) {
+        return new StoredTable(draft, OF_PROGRAM + program + "." + name);
+    }
+
+    /** The deadlines of the column family that was created at a version. */
+    static StoredTable ofDeadlines(Draft draft, long incarnation) {
+        return new StoredTable(draft, OF_DEADLINES + incarnation);
+    }
+
+    static boolean isTable(String family) {
+        return family.startsWith(OF_PROGRAM) || holdsDeadlines(family);
+    }
+
+    static boolean holdsDeadlines(String family) {
+        return family.startsWith(OF_DEADLINES);
+    }
+
+    TableSummary summary() {
+        return TableSummary.decode(draft.get(family, TableSummary.KEY));
+    }
+
+    Optional<Item> get(Bytes key) {
+        return draft.get(family, ROWS.concat(key)).map(row -> item(key, row));
+    }
+
+    private static Item item(Bytes key, Bytes row) {
+        return new Item(key, row.slice(Long.BYTES, row.size()), Layout.number(row, 0));
+    }
+
+    long deadline(Bytes key) {
+        return get(key).map(Item::deadlineMillis).orElse(Keyspace.NEVER);
+    }
+
+    void put(Bytes key, Bytes value, long deadline) {
+        Bytes place = ROWS.concat(key);
+        Optional<Bytes> old = draft.get(family, place);
+        draft.put(family, place, Layout.number(deadline).concat(value));
+        if (old.isEmpty()) {
+            index(key, 1, Keyspace.NEVER, deadline);
+        } else if (Layout.number(old.get(), 0) != deadline) {
+            index(key, 0, Layout.number(old.get(), 0), deadline);
+        }
+    }
+
+    void delete(Bytes key) {
+        get(key).ifPresent(this::delete);
+    }
+
+    private void delete(Item item) {
+        draft.delete(family, ROWS.concat(item.key()));
+        index(item.key(), -1, item.deadlineMillis(), Keyspace.NEVER);
+    }
+
+    private void index(Bytes key, int addedKeys, long oldDeadline, long newDeadline) {
+        if (oldDeadline != Keyspace.NEVER) {
+            draft.delete(family, byDeadline(oldDeadline, key));
+        }
+        if (newDeadline != Keyspace.NEVER) {
+            draft.put(family, byDeadline(newDeadline, key), Bytes.EMPTY);
+        }
+        draft.put(
+                family,
+                TableSummary.KEY,
+                summary().changed(addedKeys, oldDeadline, newDeadline).encode());
+    }
+
+    private static Bytes byDeadline(long deadline, Bytes key) {
+        return DEADLINES.concat(Layout.number(deadline)).concat(key);
+    }
+
+    void clear() {
+        draft.clear(family);
+    }
+
+    void scan(Bytes first, Predicate<Item> visitor) {
+        draft.forEach(
+                new KeyRange(family, ROWS.concat(first), Optional.empty()),
+                (place, row) -> visitor.test(item(place.slice(ROWS.size(), place.size()), row)));
+    }
+
+    /**
+     * Deletes expired keys, the oldest first, until the draft has reached a size. A table of
+     * deadlines deletes the keys of its column family too.
+     */
+    void expire(long nowMillis, long draftBytesMax) {
+        // Beginning at the next deadline spares the store the entries that were deleted before.
+        Bytes first = byDeadline(summary().nextDeadline(), Bytes.EMPTY);
+        draft.forEach(
+                new KeyRange(family, first, DEADLINES_END),
+                (place, nothing) -> {
+                    long deadline = Layout.number(place, DEADLINES.size());
+                    if (deadline > nowMillis || draft.changedBytes() >= draftBytesMax) {
+                        TableSummary left = summary();
+                        draft.put(
+                                family,
+                                TableSummary.KEY,
+                                new TableSummary(left.size(), left.withDeadline(), deadline)
+                                        .encode());
+                        return false;
+                    }
+                    Bytes key = place.slice(first.size(), place.size());
+                    if (holdsDeadlines(family)) {
+                        draft.delete(get(key).orElseThrow().value().toUtf8(), key);
+                    }
+                    delete(new Item(key, Bytes.EMPTY, deadline));
+                    return true;
+                });
+    }
+}

@@ -1,0 +1,66 @@
+package io.quorate.kv.state;
+
+import io.quorate.api.Bytes;
+import io.quorate.kv.program.ProgramTable;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** A table as its program sees it: without expired keys. */
+record TableKeys(StoredTable table, RunClock clock) implements ProgramTable {
+
+    @Override
+    public Optional<Item> get(Bytes key) {
+        return table.get(key).filter(this::show);
+    }
+
+    private boolean show(Item item) {
+        if (clock.hasPassed(item.deadlineMillis())) {
+            return false;
+        }
+        clock.shownInTable(item.deadlineMillis());
+        return true;
+    }
+
+    @Override
+    public void put(Bytes key, Bytes value, long deadlineMillis) {
+        table.draft().requireRoom();
+        if (clock.hasPassed(deadlineMillis)) {
+            table.delete(key);
+        } else {
+            table.put(key, value, deadlineMillis);
+        }
+    }
+
+    @Override
+    public void delete(Bytes key) {
+        table.draft().requireRoom();
+        table.delete(key);
+    }
+
+    @Override
+    public void scan(Bytes first, Predicate<Item> visitor) {
+        table.scan(first, item -> !show(item) || visitor.test(item));
+    }
+
+    @Override
+    public long size() {
+        return summary().size();
+    }
+
+    @Override
+    public long sizeWithDeadline() {
+        return summary().withDeadline();
+    }
+
+    private TableSummary summary() {
+        TableSummary summary = table.summary();
+        clock.shownInTable(summary.nextDeadline());
+        return summary;
+    }
+
+    @Override
+    public void clear() {
+        table.draft().requireRoom();
+        table.clear();
+    }
+}

@@ -1,0 +1,124 @@
+package io.quorate.kv.state;
+
+import io.quorate.api.Bytes;
+import io.quorate.kv.KeyRange;
+import io.quorate.kv.KvView;
+import io.quorate.kv.program.Keyspace;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * The tables that exist, with their next deadlines. Changed by the applying thread.
+ *
+ * <p>Invariant: it can be rebuilt from the store.
+ */
+final class Tables {
+
+    /** A tick stops at this size of its changes, so that other commands hardly wait for it. */
+    private static final long TICK_BYTES_MAX = 256 << 10;
+
+    private final TreeMap<String, Long> nextDeadlines = new TreeMap<>();
+
+    void load(KvView view) {
+        nextDeadlines.clear();
+        for (String family : view.columnFamilies()) {
+            if (StoredTable.isTable(family)) {
+                note(family, view.get(family, TableSummary.KEY));
+            }
+        }
+    }
+
+    private void note(String table, Optional<Bytes> summary) {
+        nextDeadlines.put(table, TableSummary.decode(summary).nextDeadline());
+    }
+
+    boolean isEmpty() {
+        return nextDeadlines.isEmpty();
+    }
+
+    /**
+     * Begins the draft of a command.
+     *
+     * @param families the column families of clients, with the versions that created them
+     */
+    Draft draft(Changes changes, Map<String, Long> families) {
+        return Draft.ofCommand(
+                new StateReader() {
+                    @Override
+                    public Optional<Bytes> get(String family, Bytes key) {
+                        return exists(family) ? changes.getWritten(family, key) : Optional.empty();
+                    }
+
+                    @Override
+                    public void forEach(KeyRange range, Changes.Visitor visitor) {
+                        if (exists(range.columnFamily())) {
+                            changes.forEach(range, visitor);
+                        }
+                    }
+
+                    @Override
+                    public Optional<Long> incarnation(String family) {
+                        return Optional.ofNullable(families.get(family));
+                    }
+
+                    private boolean exists(String family) {
+                        return nextDeadlines.containsKey(family) || families.containsKey(family);
+                    }
+                });
+    }
+
+    /** Writes the changes of tables in a draft. */
+    void write(Draft draft, Changes changes) {
+        draft.families()
+                .forEach(
+                        (family, overlay) -> {
+                            if (StoredTable.isTable(family)) {
+                                write(family, overlay, changes);
+                            }
+                        });
+    }
+
+    private void write(String table, Overlay overlay, Changes changes) {
+        if (overlay.isFresh() && nextDeadlines.remove(table) != null) {
+            changes.dropFamily(table);
+        }
+        if (overlay.values().isEmpty()) {
+            return;
+        }
+        if (nextDeadlines.putIfAbsent(table, Keyspace.NEVER) == null) {
+            changes.createFamily(table);
+        }
+        overlay.values().forEach((key, value) -> changes.write(table, key, value));
+        Optional<Bytes> summary = overlay.values().get(TableSummary.KEY);
+        if (summary != null) {
+            note(table, summary);
+        }
+    }
+
+    /**
+     * Deletes a bounded number of expired keys in a draft, beginning with the table that is due
+     * longest.
+     */
+    void expire(long nowMillis, Draft draft) {
+        nextDeadlines.entrySet().stream()
+                .filter(table -> table.getValue() <= nowMillis)
+                .sorted(Map.Entry.comparingByValue())
+                .forEachOrdered(
+                        table ->
+                                new StoredTable(draft, table.getKey())
+                                        .expire(nowMillis, TICK_BYTES_MAX));
+    }
+
+    /** The next deadline in the tables of some names; {@link Keyspace#NEVER} if there is none. */
+    long nextDeadline(Predicate<String> names) {
+        long next = Keyspace.NEVER;
+        for (Map.Entry<String, Long> table : nextDeadlines.entrySet()) {
+            if (names.test(table.getKey())) {
+                next = Math.min(next, table.getValue());
+            }
+        }
+        return next;
+    }
+}

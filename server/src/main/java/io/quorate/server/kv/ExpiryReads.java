@@ -1,0 +1,147 @@
+package io.quorate.server.kv;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.ReadMode;
+import io.quorate.kv.KvLimits;
+import io.quorate.kv.ProgramCall;
+import io.quorate.kv.RangeQuery;
+import io.quorate.kv.RangeResult;
+import io.quorate.kv.program.Keyspace;
+import io.quorate.kv.state.OverdueException;
+import io.quorate.kv.state.ProgramState;
+import io.quorate.kv.state.VersionedStore;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads that show no key after its deadline. A read that meets an overdue key waits for the
+ * leader's tick, and runs again. If no tick comes in time, reads show the keys that the group has
+ * not deleted, without waiting, until one has come.
+ */
+final class ExpiryReads {
+
+    private static final long PATIENCE_MILLIS = 1_000;
+
+    /** The time with which no key counts as overdue. */
+    private static final long NO_CLOCK = 0;
+
+    private record Waiter(OverdueException overdue, CompletableFuture<Boolean> settled) {}
+
+    private final VersionedStore store;
+    private final ProgramState state;
+    private final KvLimits limits;
+    private final LongSupplier clockMillis;
+    private final Set<Waiter> waiters = ConcurrentHashMap.newKeySet();
+
+    /** The last overdue keys that a read has waited for in vain. */
+    private volatile @Nullable OverdueException stalled;
+
+    ExpiryReads(VersionedStore store, KvLimits limits, LongSupplier clockMillis) {
+        this.store = store;
+        this.state = store.programs();
+        this.limits = limits;
+        this.clockMillis = clockMillis;
+        store.addListener(() -> waiters.forEach(this::check));
+    }
+
+    /** Runs a query of the store, once the store is as fresh as a mode requires. */
+    interface Reader<T> {
+        CompletionStage<T> read(ReadMode mode, Supplier<T> query);
+    }
+
+    CompletionStage<Optional<Bytes>> get(
+            String columnFamily, Bytes key, ReadMode mode, Reader<Optional<Bytes>> reader) {
+        return read(
+                mode,
+                reader,
+                this::clockForPlainKeys,
+                now -> {
+                    state.requireNotOverdue(columnFamily, key, now);
+                    return store.get(columnFamily, key);
+                });
+    }
+
+    CompletionStage<RangeResult> range(
+            RangeQuery query, ReadMode mode, Reader<RangeResult> reader) {
+        return ofAnyKeys(mode, reader, () -> store.range(query));
+    }
+
+    CompletionStage<Long> readVersion(ReadMode mode, Reader<Long> reader) {
+        return ofAnyKeys(mode, reader, store::appliedPosition);
+    }
+
+    CompletionStage<Bytes> query(ProgramCall call, ReadMode mode, Reader<Bytes> reader) {
+        return read(mode, reader, clockMillis, now -> state.query(call, limits, now));
+    }
+
+    private <T> CompletionStage<T> ofAnyKeys(ReadMode mode, Reader<T> reader, Supplier<T> query) {
+        return read(
+                mode,
+                reader,
+                this::clockForPlainKeys,
+                now -> {
+                    state.requireNoneOverdue(now);
+                    return query.get();
+                });
+    }
+
+    private long clockForPlainKeys() {
+        return state.deadlines().nextPlain() == Keyspace.NEVER ? NO_CLOCK : clockMillis.getAsLong();
+    }
+
+    private <T> CompletionStage<T> read(
+            ReadMode mode, Reader<T> reader, LongSupplier clock, LongFunction<T> query) {
+        return reader.read(mode, () -> query.apply(clock.getAsLong()))
+                .exceptionallyCompose(
+                        failure -> {
+                            Throwable cause =
+                                    failure instanceof CompletionException
+                                            ? failure.getCause()
+                                            : failure;
+                            return cause instanceof OverdueException overdue
+                                    ? tick(mode, overdue)
+                                            .thenCompose(
+                                                    settled ->
+                                                            reader.read(
+                                                                    mode,
+                                                                    () -> query.apply(NO_CLOCK)))
+                                    : CompletableFuture.failedStage(failure);
+                        });
+    }
+
+    /**
+     * Completes when the overdue keys are gone, or with false if the read does not wait for that.
+     */
+    private CompletionStage<Boolean> tick(ReadMode mode, OverdueException overdue) {
+        OverdueException last = stalled;
+        if (mode instanceof ReadMode.Stale
+                || (last != null && !last.isSettledBy(state.deadlines()))) {
+            return CompletableFuture.completedFuture(false);
+        }
+        Waiter waiter = new Waiter(overdue, new CompletableFuture<>());
+        waiters.add(waiter);
+        check(waiter);
+        return waiter.settled()
+                .completeOnTimeout(false, PATIENCE_MILLIS, TimeUnit.MILLISECONDS)
+                .whenComplete(
+                        (settled, never) -> {
+                            waiters.remove(waiter);
+                            stalled = settled ? null : overdue;
+                        });
+    }
+
+    private void check(Waiter waiter) {
+        if (waiter.overdue().isSettledBy(state.deadlines())) {
+            waiter.settled().complete(true);
+        }
+    }
+}

@@ -1,0 +1,231 @@
+package io.quorate.server.program;
+
+import io.quorate.api.Channel;
+import io.quorate.api.ConsensusEngine;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.EngineStatus;
+import io.quorate.api.Envelope;
+import io.quorate.api.HostPort;
+import io.quorate.api.Member;
+import io.quorate.api.NodeId;
+import io.quorate.api.Transport;
+import io.quorate.kv.KvCommand;
+import io.quorate.kv.KvDatabase;
+import io.quorate.kv.ProgramCall;
+import io.quorate.kv.ProgramId;
+import io.quorate.kv.ProgramMissingException;
+import io.quorate.kv.program.TimeToLive;
+import io.quorate.kv.protocol.KvConnection;
+import io.quorate.kv.protocol.KvMethod;
+import io.quorate.kv.state.ProgramState;
+import io.quorate.kv.state.ProgramUse;
+import io.quorate.kv.v1.StatusReply;
+import io.quorate.kv.v1.StatusRequest;
+import io.quorate.server.clock.Clocks;
+import io.quorate.server.config.NodeConfig;
+import io.quorate.server.digest.Replicas;
+import io.quorate.server.thread.DaemonThreads;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The programs of a running node.
+ *
+ * <p>Invariant: a call or a tick is proposed only if every member has told that it can apply it.
+ */
+public final class NodePrograms implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(NodePrograms.class);
+    private static final long ROUND_MILLIS = 250;
+
+    /** A call waits so long for members and clocks that this node has not heard yet. */
+    private static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(1_500);
+
+    private static final long STATUS_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    private final NodeConfig config;
+    private final ProgramState state;
+    private final Clocks clocks;
+    private final Optional<ConsensusEngine> engine;
+    private final ProgramList own;
+    private final MemberPrograms members;
+    private final Ticker ticker;
+    private final ScheduledExecutorService thread =
+            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("programs"));
+
+    /**
+     * Owns none of its parts.
+     *
+     * @param engine absent for a node that runs alone
+     */
+    public NodePrograms(
+            NodeConfig config,
+            ProgramState state,
+            KvDatabase database,
+            Clocks clocks,
+            Optional<ConsensusEngine> engine) {
+        this.config = config;
+        this.state = state;
+        this.clocks = clocks;
+        this.engine = engine;
+        this.own = ProgramList.of(state.available());
+        this.members = new MemberPrograms(state::used);
+        this.ticker = new Ticker(database, state::deadlines, clocks::proposedMillis, this::mayTick);
+        members.told(config.self(), own);
+    }
+
+    /**
+     * Begins to tell other nodes of this node's programs, and to ask for theirs.
+     *
+     * @param group the group of these messages, which is no engine's. Nodes that do not know it
+     *     drop them
+     */
+    public void exchange(Transport transport, int group) {
+        ProgramExchange.Sender sender =
+                (to, kind, payload) ->
+                        transport.send(
+                                Channel.MESSAGES,
+                                new Envelope(
+                                        config.cluster(),
+                                        group,
+                                        0,
+                                        config.self(),
+                                        to,
+                                        kind,
+                                        payload));
+        ProgramExchange exchange = new ProgramExchange(sender, own, members);
+        transport.listen(group, exchange);
+        thread.scheduleWithFixedDelay(
+                () -> exchange.ask(transport.links()), 0, ROUND_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /** Begins to delete expired keys whenever this node leads. */
+    public void startTicks() {
+        ticker.start();
+    }
+
+    private boolean mayTick() {
+        Optional<EngineStatus> status = engine.map(ConsensusEngine::status);
+        return status.map(EngineStatus::leading).orElse(true)
+                && members.allHave(TimeToLive.ID, memberIds(status));
+    }
+
+    private List<NodeId> memberIds(Optional<EngineStatus> status) {
+        return status.map(known -> known.membership().members().stream().map(Member::id).toList())
+                .orElseGet(() -> List.of(config.self()));
+    }
+
+    /**
+     * The command for the call of a client.
+     *
+     * @return completes exceptionally with {@link ProgramMissingException} if a member may lack the
+     *     program, or with a {@link io.quorate.api.ConsensusException} if the call should be
+     *     repeated
+     */
+    public CompletionStage<KvCommand.Run> command(ProgramCall call) {
+        return command(call, System.nanoTime());
+    }
+
+    private CompletionStage<KvCommand.Run> command(ProgramCall call, long begun) {
+        Optional<EngineStatus> status = engine.map(ConsensusEngine::status);
+        if (status.isPresent() && !status.get().leading()) {
+            Optional<Member> leader =
+                    status.get().leader().flatMap(status.get().membership()::member);
+            return CompletableFuture.failedStage(
+                    new ConsensusError.NotLeader(leader).asException());
+        }
+        List<NodeId> ids = memberIds(status);
+        Optional<ProgramId> program = members.common(call.program(), ids);
+        if (program.isPresent() && !clocks.awaitsComparison()) {
+            return CompletableFuture.completedFuture(
+                    new KvCommand.Run(program.get(), call.arguments(), config.kvLimits(), ids));
+        }
+        boolean mayChange = program.isPresent() || !members.hasHeard(ids);
+        if (mayChange && System.nanoTime() - begun < PATIENCE_NANOS) {
+            Executor later =
+                    CompletableFuture.delayedExecutor(
+                            ROUND_MILLIS / 5, TimeUnit.MILLISECONDS, Runnable::run);
+            return CompletableFuture.completedFuture(call)
+                    .thenComposeAsync(same -> command(same, begun), later);
+        }
+        return CompletableFuture.failedStage(
+                program.isPresent()
+                        ? new ConsensusError.Timeout(Duration.ofNanos(PATIENCE_NANOS)).asException()
+                        : new ProgramMissingException(members.problem(call.program(), ids)));
+    }
+
+    /**
+     * Checks that a node that is to join or to vote has the programs in use. A node that does not
+     * answer passes, since it may not run yet.
+     *
+     * @return completes exceptionally with {@link ProgramMissingException} if it lacks one
+     */
+    public CompletionStage<Void> checkNewcomer(Member member) {
+        if (state.used().isEmpty() || HostPort.problem(member.clientAddress()).isPresent()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        KvConnection connection =
+                Replicas.connect(member.clientAddress(), config.clients().asClient());
+        return connection
+                .call(KvMethod.STATUS, StatusRequest.getDefaultInstance(), STATUS_NANOS)
+                .handleAsync(
+                        (status, failure) -> {
+                            connection.close();
+                            return Optional.ofNullable(status).map(ProgramList::of);
+                        },
+                        thread)
+                .thenAccept(list -> list.ifPresent(programs -> requireUsed(member.id(), programs)));
+    }
+
+    private void requireUsed(NodeId member, ProgramList list) {
+        for (ProgramUse use : state.used().values()) {
+            if (!list.has(use.program())) {
+                throw new ProgramMissingException(
+                        members.problem(member, Optional.of(list), use.program()));
+            }
+        }
+    }
+
+    /**
+     * What this node waits for, as the end of a sentence about it; empty unless it lacks a program
+     * that was called.
+     */
+    public Optional<String> waiting() {
+        return state.awaited()
+                .map(
+                        program ->
+                                "waits for "
+                                        + program
+                                        + ", which the cluster has called: "
+                                        + members.cure(program)
+                                        + ", and it continues where it stopped");
+    }
+
+    /** Logs what this node waits for, and returns whether it waits. */
+    public boolean reportWaiting() {
+        Optional<String> waiting = waiting();
+        waiting.ifPresent(what -> LOG.error("node {} {}", config.self(), what));
+        return waiting.isPresent();
+    }
+
+    /** Adds to a status the programs of this node, and whether it waits for one. */
+    public StatusReply.Builder addTo(StatusReply.Builder status) {
+        waiting().ifPresent(what -> status.setHealth("waiting").setExplanation(what));
+        return own.addTo(status);
+    }
+
+    @Override
+    public void close() {
+        ticker.close();
+        thread.shutdownNow();
+    }
+}
