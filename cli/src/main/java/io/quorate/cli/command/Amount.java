@@ -56,8 +56,13 @@ public final class Amount {
         return time.toMinutes() >= 2 ? time.toMinutes() + " min" : time.toSeconds() + " s";
     }
 
+    /** The same, but in milliseconds below a second. */
+    public static String ofShortTime(Duration time) {
+        return time.toSeconds() < 1 ? time.toMillis() + " ms" : ofTime(time);
+    }
+
     /** A time in the past, such as {@code 300 ms ago} or {@code 3 min ago}. */
     public static String ago(Duration time) {
-        return (time.toSeconds() < 1 ? time.toMillis() + " ms" : ofTime(time)) + " ago";
+        return ofShortTime(time) + " ago";
     }
 }

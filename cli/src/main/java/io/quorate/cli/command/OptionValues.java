@@ -2,11 +2,32 @@ package io.quorate.cli.command;
 
 import io.quorate.api.NodeId;
 import java.time.Duration;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Parses and checks values of options. */
 public final class OptionValues {
 
     private static final double SECONDS_MAX = 86_400;
+    private static final Pattern TIME = Pattern.compile("(\\d+(?:\\.\\d+)?) ?([a-z]*)");
+    private static final Map<String, Integer> UNIT_MILLIS =
+            Map.of(
+                    "ms",
+                    1,
+                    "",
+                    1_000,
+                    "s",
+                    1_000,
+                    "m",
+                    60_000,
+                    "min",
+                    60_000,
+                    "h",
+                    3_600_000,
+                    "d",
+                    86_400_000);
 
     private OptionValues() {}
 
@@ -21,6 +42,29 @@ public final class OptionValues {
                     option + " " + seconds + " is not between 0 and " + (long) SECONDS_MAX);
         }
         return Duration.ofNanos(Math.round(seconds * 1e9));
+    }
+
+    /**
+     * A time such as {@code 500ms} or {@code 1.5h}; a number alone is seconds.
+     *
+     * @throws UsageException that names the option, if the text is no time of at least 1 ms
+     */
+    public static Duration time(String option, String text) {
+        Matcher parts = TIME.matcher(text.strip().toLowerCase(Locale.ROOT));
+        long millis =
+                parts.matches()
+                        ? Math.round(
+                                Double.parseDouble(parts.group(1))
+                                        * UNIT_MILLIS.getOrDefault(parts.group(2), 0))
+                        : 0;
+        if (millis < 1) {
+            throw new UsageException(
+                    option
+                            + " takes a time of at least 1ms, such as 500ms, 30s, 5m, 2h or 7d, not '"
+                            + text
+                            + "'");
+        }
+        return Duration.ofMillis(millis);
     }
 
     /**

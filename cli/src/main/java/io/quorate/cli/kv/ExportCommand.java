@@ -34,7 +34,7 @@ import picocli.CommandLine.ParentCommand;
         description = {
             "Writes keys and values as text, a JSON object on each line, for 'quorate kv import'"
                     + " and other programs.",
-            "All are as of one version. Without --cf, those of every column family."
+            "All are as of one version. Without --cf, those of every column family. Deadlines and the tables of programs are left out; a backup has them."
         },
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",

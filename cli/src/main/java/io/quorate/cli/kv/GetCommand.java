@@ -2,7 +2,6 @@ package io.quorate.cli.kv;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.ReadMode;
-import io.quorate.cli.command.ByteText;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.UsageException;
 import io.quorate.kv.RangeQuery;
@@ -82,7 +81,7 @@ final class GetCommand implements Callable<Integer> {
         if (kv.json()) {
             kv.print(json(key, value));
         } else {
-            value.ifPresentOrElse(this::print, () -> tellAbsent(key));
+            value.ifPresentOrElse(kv::printValue, () -> kv.tellAbsent(key));
         }
         return value.isPresent() ? ExitCode.DONE : ExitCode.FAILED;
     }
@@ -98,7 +97,7 @@ final class GetCommand implements Callable<Integer> {
             } else if (value.isPresent()) {
                 kv.print(kv.shown(kv.bytes(key)) + "\t" + kv.shown(value.get()));
             } else {
-                tellAbsent(key);
+                kv.tellAbsent(key);
             }
         }
         if (kv.json()) {
@@ -111,27 +110,6 @@ final class GetCommand implements Callable<Integer> {
         Json object = kv.put(new Json(), "key", kv.bytes(key)).put("found", value.isPresent());
         return value.map(found -> kv.put(object, "value", found))
                 .orElseGet(() -> object.put("value", null));
-    }
-
-    private void tellAbsent(String key) {
-        kv.err().println("quorate: there is no key '" + Words.shown(key) + "'");
-    }
-
-    /**
-     * Prints text as a line, and other bytes unchanged; a terminal gets only visible characters.
-     */
-    private void print(Bytes value) {
-        String text = kv.text(value);
-        if (kv.isTerminal()) {
-            // A value alone may have several lines.
-            String line = text.replace('\n', ' ').replace('\t', ' ');
-            kv.print(Words.shown(line).equals(line) ? text : Words.shown(text));
-        } else if (ByteText.isText(text)) {
-            kv.print(text);
-        } else {
-            kv.out().print(text);
-            kv.requireOutput();
-        }
     }
 
     /** The values of all keys, as of one version. */

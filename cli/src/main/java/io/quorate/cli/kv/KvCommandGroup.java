@@ -160,6 +160,7 @@ public final class KvCommandGroup implements Runnable, Subcommands.Group {
         return new Subcommands()
                 .with("get", GetCommand.class)
                 .with("put", PutCommand.class)
+                .with("ttl", TimeToLiveCommand.class)
                 .with("delete", DeleteCommand.class)
                 .with("list", ListCommand.class)
                 .with("range", RangeCommand.class)
@@ -168,6 +169,7 @@ public final class KvCommandGroup implements Runnable, Subcommands.Group {
                 .with("export", ExportCommand.class)
                 .with("import", ImportCommand.class)
                 .with("commit", CommitCommand.class)
+                .with("call", CallCommand.class)
                 .with("shell", ShellCommand.class)
                 .with("create-cf", CreateColumnFamilyCommand.class)
                 .with("list-cf", ListColumnFamiliesCommand.class)
@@ -190,6 +192,14 @@ public final class KvCommandGroup implements Runnable, Subcommands.Group {
     /** The transaction that a shell has open. */
     Optional<KvTransaction> transaction() {
         return shell == null ? Optional.empty() : shell.transaction();
+    }
+
+    /** Refuses something that a transaction cannot do, if a shell has one open. */
+    void requireNoTransaction(String what) {
+        if (transaction().isPresent()) {
+            throw new UsageException(
+                    what + " is not possible in a transaction; commit or abort it first");
+        }
     }
 
     /** Makes a change, after a check that this is the right cluster. */
@@ -247,6 +257,27 @@ public final class KvCommandGroup implements Runnable, Subcommands.Group {
     void print(Object line) {
         out().println(line);
         requireOutput();
+    }
+
+    /**
+     * Prints text as a line, and other bytes unchanged; a terminal gets only visible characters.
+     */
+    void printValue(Bytes value) {
+        String text = text(value);
+        if (isTerminal()) {
+            // A value alone may have several lines.
+            String line = text.replace('\n', ' ').replace('\t', ' ');
+            print(Words.shown(line).equals(line) ? text : Words.shown(text));
+        } else if (ByteText.isText(text)) {
+            print(text);
+        } else {
+            out().print(text);
+            requireOutput();
+        }
+    }
+
+    void tellAbsent(String key) {
+        err().println("quorate: there is no key '" + Words.shown(key) + "'");
     }
 
     /** Prints the result of a change. */

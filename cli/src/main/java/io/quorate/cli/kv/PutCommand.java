@@ -1,12 +1,14 @@
 package io.quorate.cli.kv;
 
 import io.quorate.api.Bytes;
+import io.quorate.cli.command.OptionValues;
 import io.quorate.cli.command.UsageException;
 import io.quorate.kv.KvOperation;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -22,6 +24,7 @@ import picocli.CommandLine.ParentCommand;
         footerHeading = "%nExamples:%n",
         footer = {
             "  quorate kv put greeting hello",
+            "  quorate kv put session-7 alice --ttl 30m",
             "  quorate kv put logo --from-file logo.png",
             "  date | quorate kv put now --stdin"
         })
@@ -47,6 +50,13 @@ final class PutCommand implements Callable<Integer> {
     @Option(names = "--stdin", description = "Takes the bytes of standard input for the value.")
     private boolean stdin;
 
+    @Option(
+            names = "--ttl",
+            paramLabel = "TIME",
+            description =
+                    "Deletes the key after this time, such as 500ms, 30s, 5m, 2h or 7d, unless it is written again. A number alone is seconds.")
+    private @Nullable String ttl;
+
     PutCommand() {}
 
     PutCommand(KvCommandGroup kv, String key, String value) {
@@ -57,7 +67,18 @@ final class PutCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        return SingleWrite.run(kv, new KvOperation.Put(kv.columnFamily(), kv.bytes(key), value()));
+        if (ttl == null) {
+            return SingleWrite.run(
+                    kv, new KvOperation.Put(kv.columnFamily(), kv.bytes(key), value()));
+        }
+        kv.requireNoTransaction("--ttl");
+        Duration time = OptionValues.time("--ttl", ttl);
+        Bytes bytes = value();
+        return SingleWrite.done(
+                kv,
+                kv.change(
+                        client ->
+                                client.put(kv.columnFamily(), kv.bytes(key), bytes, time).join()));
     }
 
     /** Whether the words say where the value is. */

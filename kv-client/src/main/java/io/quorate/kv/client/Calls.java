@@ -346,7 +346,7 @@ final class Calls implements AutoCloseable {
         private KvClientException error(Route route, KvFailure failure) {
             ErrorDetail detail = failure.detail();
             if (failure.isAnswer()) {
-                refusal = detail;
+                refusal = Requests.explained(request, detail);
             } else if (refusal == null) {
                 // The last attempt may have had no time; the errors of earlier ones then say more.
                 if (noAnswer == null || !detail.getCode().equals(KvErrorCode.DEADLINE_EXCEEDED)) {

@@ -1,11 +1,13 @@
 package io.quorate.kv.client;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
 import com.google.protobuf.UnsafeByteOperations;
 import io.quorate.api.Bytes;
 import io.quorate.api.ReadMode;
 import io.quorate.kv.Fault;
 import io.quorate.kv.KvCommand;
+import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.KvOperation;
 import io.quorate.kv.ProgramCall;
 import io.quorate.kv.Transaction;
@@ -14,6 +16,7 @@ import io.quorate.kv.v1.CreateColumnFamily;
 import io.quorate.kv.v1.Delete;
 import io.quorate.kv.v1.DropColumnFamily;
 import io.quorate.kv.v1.EndSession;
+import io.quorate.kv.v1.ErrorDetail;
 import io.quorate.kv.v1.Freshness;
 import io.quorate.kv.v1.KeyRange;
 import io.quorate.kv.v1.Mutation;
@@ -36,6 +39,21 @@ final class Requests {
 
     static WriteRequest of(ProgramCall call, Optional<io.quorate.kv.SessionCall> session) {
         return in(session).setProgramCall(message(call)).build();
+    }
+
+    /** A build without programs does not see the call of one in a request, and says only that. */
+    static ErrorDetail explained(Message request, ErrorDetail refusal) {
+        boolean isOldBuild =
+                request instanceof WriteRequest write
+                        && write.hasProgramCall()
+                        && refusal.getMessage().equals("the request names no operation");
+        return isOldBuild
+                ? refusal.toBuilder()
+                        .setCode(KvErrorCode.PROGRAM_MISSING)
+                        .setMessage(
+                                "the node's build has no programs and no time to live: upgrade all nodes")
+                        .build()
+                : refusal;
     }
 
     static QueryRequest query(ProgramCall call, ReadMode mode) {

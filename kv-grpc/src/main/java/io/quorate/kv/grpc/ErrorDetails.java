@@ -47,6 +47,7 @@ final class ErrorDetails {
             case KvErrorCode.VERSION_AHEAD:
             case KvErrorCode.SESSION_EXPIRED:
             case KvErrorCode.SEQUENCE_ERROR:
+            case KvErrorCode.PROGRAM_MISSING:
                 return Status.Code.FAILED_PRECONDITION;
             case KvErrorCode.OVERLOADED:
             case KvErrorCode.DISK_FULL:

@@ -6,7 +6,7 @@ import java.util.Set;
 /** The status of nodes whose replicas have stopped, as long as their processes still answer. */
 public final class StoppedNodes {
 
-    private static final Set<String> HEALTH = Set.of("failed", "diverged", "closed");
+    private static final Set<String> HEALTH = Set.of("failed", "diverged", "closed", "waiting");
 
     private StoppedNodes() {}
 

@@ -32,6 +32,10 @@ final class MemberPrograms {
         told.put(member, programs);
     }
 
+    boolean runsOldBuild(NodeId member) {
+        return ProgramList.OLD_BUILD.equals(told.get(member));
+    }
+
     boolean hasHeard(List<NodeId> members) {
         return told.keySet().containsAll(members);
     }

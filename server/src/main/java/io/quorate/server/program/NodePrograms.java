@@ -138,10 +138,7 @@ public final class NodePrograms implements AutoCloseable {
     private CompletionStage<KvCommand.Run> command(ProgramCall call, long begun) {
         Optional<EngineStatus> status = engine.map(ConsensusEngine::status);
         if (status.isPresent() && !status.get().leading()) {
-            Optional<Member> leader =
-                    status.get().leader().flatMap(status.get().membership()::member);
-            return CompletableFuture.failedStage(
-                    new ConsensusError.NotLeader(leader).asException());
+            return CompletableFuture.failedStage(refusalOfFollower(call, status.get()));
         }
         List<NodeId> ids = memberIds(status);
         Optional<ProgramId> program = members.common(call.program(), ids);
@@ -161,6 +158,15 @@ public final class NodePrograms implements AutoCloseable {
                 program.isPresent()
                         ? new ConsensusError.Timeout(Duration.ofNanos(PATIENCE_NANOS)).asException()
                         : new ProgramMissingException(members.problem(call.program(), ids)));
+    }
+
+    /** A leader of an old build could not say why it refuses the call, so the follower does. */
+    private RuntimeException refusalOfFollower(ProgramCall call, EngineStatus status) {
+        Optional<NodeId> old = status.leader().filter(members::runsOldBuild);
+        return old.isPresent()
+                ? new ProgramMissingException(members.problem(call.program(), List.of(old.get())))
+                : new ConsensusError.NotLeader(status.leader().flatMap(status.membership()::member))
+                        .asException();
     }
 
     /**

@@ -1,0 +1,63 @@
+package io.quorate.cli.kv;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.ReadMode;
+import io.quorate.cli.command.ExitCode;
+import io.quorate.cli.command.UsageException;
+import io.quorate.kv.ProgramCall;
+import io.quorate.server.json.Json;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+
+/** {@code quorate kv call}. */
+@Command(
+        name = "call",
+        description = {
+            "Runs a program of the state machine exactly once, and shows its reply.",
+            "Every node needs the program's jar in QUORATE_PLUGINS."
+        },
+        mixinStandardHelpOptions = true,
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  quorate kv call rate-limit alice 10 60000",
+            "  quorate kv call --read-only ttl left default session-7 --json"
+        })
+final class CallCommand implements Callable<Integer> {
+
+    @ParentCommand private KvCommandGroup kv = new KvCommandGroup();
+
+    @Parameters(index = "0", paramLabel = "PROGRAM")
+    private String program = "";
+
+    @Parameters(index = "1..*", paramLabel = "ARGUMENT")
+    private List<String> arguments = new ArrayList<>();
+
+    @Option(
+            names = "--read-only",
+            description = "Runs it as a linearizable read at one node. It fails if it writes.")
+    private boolean readOnly;
+
+    @Override
+    public Integer call() {
+        kv.requireNoTransaction("call");
+        if (kv.isFamilyGiven()) {
+            throw new UsageException("call takes no --cf: a program chooses its column families");
+        }
+        ProgramCall call = new ProgramCall(program, arguments.stream().map(kv::bytes).toList());
+        Bytes reply =
+                readOnly
+                        ? kv.ask(client -> client.query(call, ReadMode.LINEARIZABLE).join())
+                        : kv.change(client -> client.call(call).join());
+        if (kv.json()) {
+            kv.print(kv.put(new Json(), "reply", reply));
+        } else {
+            kv.printValue(reply);
+        }
+        return ExitCode.DONE;
+    }
+}

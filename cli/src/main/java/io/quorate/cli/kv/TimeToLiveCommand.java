@@ -1,0 +1,58 @@
+package io.quorate.cli.kv;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.ReadMode;
+import io.quorate.cli.command.Amount;
+import io.quorate.cli.command.ExitCode;
+import io.quorate.kv.client.KvClient;
+import io.quorate.server.json.Json;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+
+/** {@code quorate kv ttl}. */
+@Command(
+        name = "ttl",
+        description = "Shows the time that a key has left; exit code 1 if it is not there.",
+        mixinStandardHelpOptions = true,
+        footerHeading = "%nExamples:%n",
+        footer = {"  quorate kv ttl session-7", "  quorate kv ttl session-7 --json"})
+final class TimeToLiveCommand implements Callable<Integer> {
+
+    @ParentCommand private KvCommandGroup kv = new KvCommandGroup();
+
+    @Parameters(paramLabel = "KEY")
+    private String key = "";
+
+    @Override
+    public Integer call() {
+        kv.requireNoTransaction("ttl");
+        return kv.ask(client -> show(client, kv.bytes(key)));
+    }
+
+    private int show(KvClient client, Bytes asked) {
+        Optional<Duration> left =
+                client.timeToLive(kv.columnFamily(), asked, ReadMode.LINEARIZABLE).join();
+        boolean found =
+                left.isPresent()
+                        || client.get(kv.columnFamily(), asked, ReadMode.LINEARIZABLE)
+                                .join()
+                                .isPresent();
+        if (kv.json()) {
+            kv.print(
+                    kv.put(new Json(), "key", asked)
+                            .put("found", found)
+                            .put("ttlMillis", left.map(Duration::toMillis).orElse(null)));
+        } else if (found) {
+            kv.print(
+                    left.map(time -> "expires in " + Amount.ofShortTime(time))
+                            .orElse("does not expire"));
+        } else {
+            kv.tellAbsent(key);
+        }
+        return found ? ExitCode.DONE : ExitCode.FAILED;
+    }
+}
