@@ -144,6 +144,15 @@ class GroupTimeTest {
     }
 
     @Test
+    void aRestartedNodeCanContinueTheTimeWithoutItsWrongClock() {
+        cluster(HOUR, 0, 0);
+        nodes.get(1).lead();
+        nodes.get(0).restart();
+
+        assertThat(nodes.get(0).time.continued()).isEqualTo(real());
+    }
+
+    @Test
     void ofTwoClocksTheLaterOneDoesNotCount() {
         cluster(0, HOUR);
         assertThat(nodes.get(0).lead()).isEqualTo(real());

@@ -85,14 +85,14 @@ final class SimCluster<M> {
             ClusterInvariant<M> invariant,
             @Nullable EngineChanges changes,
             long seed,
-            int traceLines) {
+            World world) {
         this.options = options;
         this.cores = cores;
         this.codec = codec;
         this.invariant = invariant;
         this.changes = changes;
         this.seed = seed;
-        this.world = new World(options, seed, traceLines);
+        this.world = world;
         this.random = world.random.split("cluster");
         this.oracle = new Oracle(world);
         this.members = members(world.swarm.nodes);

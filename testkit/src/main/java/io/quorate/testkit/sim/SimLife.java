@@ -51,7 +51,9 @@ final class SimLife<M> {
         this.node = node;
         this.random = random;
         this.lanes = new SimLanes(this, world, random.split("lanes"));
-        this.machine = new SimMachine(this, random.split("machine"), world.swarm.flushShare);
+        this.machine =
+                new SimMachine(
+                        this, random.split("machine"), world.swarm.flushShare, world.application);
         this.transport = new SimTransport(this, cluster.network(), cluster.members().members());
     }
 

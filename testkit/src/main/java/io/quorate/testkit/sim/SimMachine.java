@@ -11,6 +11,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The state machine of one life of a node. The oracle sees all commands that it applies. */
 final class SimMachine implements StateMachine {
@@ -21,13 +22,19 @@ final class SimMachine implements StateMachine {
     private final SimLife<?> life;
     private final SimRandom random;
     private final double flushShare;
+    private final ApplicationCheck.@Nullable Replica application;
     private MachineState state;
 
-    SimMachine(SimLife<?> life, SimRandom random, double flushShare) {
+    SimMachine(
+            SimLife<?> life,
+            SimRandom random,
+            double flushShare,
+            @Nullable ApplicationCheck check) {
         this.life = life;
         this.random = random;
         this.flushShare = flushShare;
         this.state = life.durableState();
+        this.application = check == null ? null : check.replica(life.id(), state.application());
     }
 
     MachineState state() {
@@ -50,6 +57,9 @@ final class SimMachine implements StateMachine {
             life.applied(before, decision, state);
             results.add(result(state.digest()));
         }
+        if (application != null) {
+            state = state.with(application.apply(decisions));
+        }
         if (random.chance(flushShare)) {
             life.makeDurable(state);
         }
@@ -59,7 +69,9 @@ final class SimMachine implements StateMachine {
     @Override
     public void skipTo(long position) {
         if (position > state.position()) {
-            state = new MachineState(position, state.digest(), state.registers());
+            state =
+                    new MachineState(
+                            position, state.digest(), state.registers(), state.application());
         }
     }
 
@@ -74,11 +86,20 @@ final class SimMachine implements StateMachine {
         life.effect(Trace.What.APPLY, -1);
         DataInputStream data = new DataInputStream(in);
         MachineState restored =
-                new MachineState(data.readLong(), data.readLong(), Registers.readFrom(data));
+                new MachineState(
+                        data.readLong(),
+                        data.readLong(),
+                        Registers.readFrom(data),
+                        application == null
+                                ? ApplicationCheck.Image.NONE
+                                : ApplicationCheck.Image.readFrom(data));
         byte[] padding = new byte[data.readInt()];
         data.readFully(padding);
         if (restored.position() != position || in.read() >= 0) {
             throw new IOException("a snapshot of " + restored + " offered as one of " + position);
+        }
+        if (application != null) {
+            application.restore(restored.application());
         }
         state = restored;
         life.makeDurable(restored);
@@ -116,6 +137,9 @@ final class SimMachine implements StateMachine {
             data.writeLong(fixed.position());
             data.writeLong(fixed.digest());
             fixed.registers().writeTo(data);
+            if (application != null) {
+                fixed.application().writeTo(data);
+            }
             byte[] padding = new byte[(int) Long.remainderUnsigned(fixed.digest(), PADDING_MAX)];
             data.writeInt(padding.length);
             data.write(padding);

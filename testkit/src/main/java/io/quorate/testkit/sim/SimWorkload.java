@@ -151,7 +151,11 @@ final class SimWorkload {
             inHistory = history.write(Registers.of(mine), Registers.value(mine));
             world.trace.note(What.CLIENT, target, mine, bytes);
             at.say("is asked for operation ", mine);
-            engine.propose(Oracle.command(mine, bytes))
+            ApplicationCheck application = world.application;
+            engine.propose(
+                            application == null
+                                    ? Oracle.command(mine, bytes)
+                                    : application.command(mine))
                     .whenComplete(
                             (result, failure) -> {
                                 if (at.isDead()) {

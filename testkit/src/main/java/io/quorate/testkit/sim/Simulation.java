@@ -23,24 +23,27 @@ public final class Simulation<M> {
     private final MessageCodec<M> codec;
     private final Supplier<? extends ClusterInvariant<M>> invariants;
     private final @Nullable EngineChanges changes;
+    private final @Nullable Supplier<? extends SimApplication> applications;
 
     private Simulation(
             SimOptions options,
             CoreFactory<M> cores,
             MessageCodec<M> codec,
             Supplier<? extends ClusterInvariant<M>> invariants,
-            @Nullable EngineChanges changes) {
+            @Nullable EngineChanges changes,
+            @Nullable Supplier<? extends SimApplication> applications) {
         this.options = options;
         this.cores = cores;
         this.codec = codec;
         this.invariants = invariants;
         this.changes = changes;
+        this.applications = applications;
     }
 
     /** Simulates the protocol of these cores. */
     public static <M> Simulation<M> of(
             SimOptions options, CoreFactory<M> cores, MessageCodec<M> codec) {
-        return new Simulation<>(options, cores, codec, () -> (stepped, cluster) -> {}, null);
+        return new Simulation<>(options, cores, codec, () -> (stepped, cluster) -> {}, null, null);
     }
 
     /**
@@ -50,7 +53,15 @@ public final class Simulation<M> {
      * @param changes the engines, this protocol's among them
      */
     public Simulation<M> changing(EngineChanges changes) {
-        return new Simulation<>(options, cores, codec, invariants, changes);
+        return new Simulation<>(options, cores, codec, invariants, changes, applications);
+    }
+
+    /**
+     * The same worlds with a real state machine on every node. Its commands pass through the log,
+     * and its state through snapshots and crashes. All replicas must have equal results and states.
+     */
+    public Simulation<M> running(Supplier<? extends SimApplication> eachWorld) {
+        return new Simulation<>(options, cores, codec, invariants, changes, eachWorld);
     }
 
     SimOptions options() {
@@ -67,7 +78,7 @@ public final class Simulation<M> {
 
     /** Adds a rule of the protocol; {@code eachWorld} creates an instance for each world. */
     public Simulation<M> withInvariant(Supplier<? extends ClusterInvariant<M>> eachWorld) {
-        return new Simulation<>(options, cores, codec, eachWorld, changes);
+        return new Simulation<>(options, cores, codec, eachWorld, changes, applications);
     }
 
     /** Runs the world of {@code seed} to its end, or until it breaks a rule. */
@@ -122,6 +133,9 @@ public final class Simulation<M> {
     }
 
     private SimCluster<M> world(long seed, int linesMax) {
-        return new SimCluster<>(options, cores, codec, invariants.get(), changes, seed, linesMax);
+        World world =
+                new World(
+                        options, seed, linesMax, applications == null ? null : applications.get());
+        return new SimCluster<>(options, cores, codec, invariants.get(), changes, seed, world);
     }
 }

@@ -10,14 +10,23 @@ final class World {
     final SimTimeline timeline;
     final Trace trace;
     final SimStats stats = new SimStats();
+
+    /** Null unless the nodes run an application. */
+    final @Nullable ApplicationCheck application;
+
     private @Nullable String failure;
     private @Nullable Throwable cause;
 
     World(SimOptions options, long seed, int traceLines) {
+        this(options, seed, traceLines, null);
+    }
+
+    World(SimOptions options, long seed, int traceLines, @Nullable SimApplication running) {
         random = new SimRandom(seed);
         swarm = new Swarm(options, random.split("swarm"));
         timeline = new SimTimeline(random.split("ties"));
         trace = new Trace(timeline, swarm.nodes, traceLines);
+        application = running == null ? null : new ApplicationCheck(this, running);
     }
 
     /** Reports a broken rule. The first one counts; the world ends after the present event. */

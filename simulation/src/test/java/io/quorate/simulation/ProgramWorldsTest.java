@@ -1,0 +1,77 @@
+package io.quorate.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Providers;
+import io.quorate.kv.ProgramCall;
+import io.quorate.kv.program.KvProgram;
+import io.quorate.kv.program.ProgramContext;
+import io.quorate.kv.program.Programs;
+import io.quorate.testkit.kv.ProgramWorkload;
+import io.quorate.testkit.kv.RandomProgram;
+import io.quorate.testkit.sim.Metric;
+import io.quorate.testkit.sim.SimRequest;
+import io.quorate.testkit.sim.SimStats;
+import io.quorate.testkit.sim.SimulatedEngine;
+import io.quorate.testkit.sim.Simulation;
+import java.util.List;
+import java.util.ServiceLoader;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Programs and deadlines in simulated worlds of every engine, under all faults. */
+class ProgramWorldsTest {
+
+    private static final int WORLDS = Integer.getInteger("quorate.sim.worlds", 40);
+
+    @ParameterizedTest
+    @ValueSource(strings = {"raft", "paxos"})
+    void allReplicasHaveEqualRepliesAndStates(String engine) {
+        SimStats stats = new SimStats();
+        for (long seed = 1; seed <= WORLDS; seed++) {
+            stats.add(worlds(engine, seed).running(RandomProgram::workload).check(seed, 1));
+        }
+
+        assertThat(stats.get(Metric.OPS_DECIDED)).isGreaterThan(WORLDS * 10L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"result", "state"})
+    void aProgramWithAMutableFieldIsFound(String where) {
+        Simulation<?> simulation =
+                worlds("raft", 1)
+                        .running(
+                                () ->
+                                        new ProgramWorkload(
+                                                Programs.of(new Counting()),
+                                                random -> ProgramCall.of("counting", where)));
+
+        assertThatThrownBy(() -> simulation.check(1, 10))
+                .hasMessageContaining("not deterministic")
+                .hasMessageContaining("has another " + where);
+    }
+
+    private static Simulation<?> worlds(String engine, long seed) {
+        return Providers.load("engine", ServiceLoader.load(SimulatedEngine.class))
+                .named(engine)
+                .simulation(seed, SimRequest.ANY);
+    }
+
+    private static final class Counting implements KvProgram {
+        private int calls;
+
+        @Override
+        public String name() {
+            return "counting";
+        }
+
+        @Override
+        public Bytes run(ProgramContext context, List<Bytes> arguments) {
+            Bytes count = Bytes.utf8(Integer.toString(++calls));
+            context.table("t").put(Bytes.EMPTY, count);
+            return arguments.get(0).toUtf8().equals("result") ? count : Bytes.EMPTY;
+        }
+    }
+}

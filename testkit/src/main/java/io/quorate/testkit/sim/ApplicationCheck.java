@@ -1,0 +1,144 @@
+package io.quorate.testkit.sim;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Decision;
+import io.quorate.api.NodeId;
+import io.quorate.api.StateMachine;
+import io.quorate.api.StateSnapshot;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Compares the replicas of a {@link SimApplication} with a reference, which applies the commands
+ * one at a time and never restarts. A decided command is the number of its operation, followed by
+ * the application's command.
+ */
+final class ApplicationCheck {
+
+    /** The snapshot of an application's state machine. */
+    record Image(long position, Bytes bytes) {
+        static final Image NONE = new Image(0, Bytes.EMPTY);
+
+        void writeTo(DataOutputStream out) throws IOException {
+            out.writeLong(position);
+            out.writeInt(bytes.size());
+            bytes.writeTo(out);
+        }
+
+        static Image readFrom(DataInputStream in) throws IOException {
+            return new Image(in.readLong(), Bytes.wrap(in.readNBytes(in.readInt())));
+        }
+    }
+
+    private record Expected(Bytes result, long stateDigest) {}
+
+    private final World world;
+    private final SimApplication application;
+    private final StateMachine reference;
+    private final SimRandom random;
+    private final Map<Long, Expected> byPosition = new HashMap<>();
+
+    ApplicationCheck(World world, SimApplication application) {
+        this.world = world;
+        this.application = application;
+        this.reference = application.newMachine();
+        this.random = world.random.split("application");
+    }
+
+    Bytes command(int operation) {
+        long nowMillis = TimeUnit.NANOSECONDS.toMillis(world.timeline.now());
+        return Oracle.command(operation, 0).concat(application.command(random, nowMillis));
+    }
+
+    /** The state machine for one life of a node. */
+    Replica replica(NodeId node, Image durable) {
+        Replica replica = new Replica(node);
+        replica.restore(durable);
+        return replica;
+    }
+
+    final class Replica {
+        private final NodeId node;
+        private final StateMachine machine = application.newMachine();
+
+        private Replica(NodeId node) {
+            this.node = node;
+        }
+
+        void restore(Image image) {
+            try {
+                if (image.position() > 0) {
+                    machine.restore(
+                            image.position(),
+                            new ByteArrayInputStream(image.bytes().toByteArray()));
+                }
+            } catch (IOException e) {
+                world.fail("node " + node + " cannot restore its application", e);
+            }
+        }
+
+        /** Applies a batch, and returns the state after it. */
+        Image apply(List<Decision> numbered) {
+            List<Decision> decisions =
+                    numbered.stream().map(ApplicationCheck::withoutNumber).toList();
+            List<Bytes> results = machine.apply(decisions);
+            Image image = imageOf(machine);
+            for (int i = 0; i < decisions.size(); i++) {
+                Decision decision = decisions.get(i);
+                Expected expected =
+                        byPosition.computeIfAbsent(decision.position(), first -> expect(decision));
+                require(expected.result().equals(results.get(i)), "result", decision);
+                require(
+                        i + 1 < decisions.size()
+                                || expected.stateDigest() == Oracle.digest(image.bytes()),
+                        "state",
+                        decision);
+            }
+            return image;
+        }
+
+        private void require(boolean equal, String what, Decision decision) {
+            if (!equal) {
+                world.fail(
+                        "the application is not deterministic: node "
+                                + node
+                                + " has another "
+                                + what
+                                + " at position "
+                                + decision.position());
+            }
+        }
+    }
+
+    private Expected expect(Decision decision) {
+        Bytes result = reference.apply(List.of(decision)).get(0);
+        application.decided(decision.command(), result).ifPresent(world::fail);
+        return new Expected(result, Oracle.digest(imageOf(reference).bytes()));
+    }
+
+    private static Decision withoutNumber(Decision decision) {
+        Bytes command = decision.command();
+        return new Decision(
+                decision.position(),
+                decision.epoch(),
+                command.slice(Integer.BYTES, command.size()));
+    }
+
+    private static Image imageOf(StateMachine machine) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        try (StateSnapshot snapshot = machine.prepareSnapshot()) {
+            snapshot.writeTo(out);
+            return new Image(snapshot.position(), Bytes.wrap(out.toByteArray()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

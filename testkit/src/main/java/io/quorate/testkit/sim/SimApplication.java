@@ -1,0 +1,29 @@
+package io.quorate.testkit.sim;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.StateMachine;
+import java.util.Optional;
+
+/**
+ * A real state machine with its commands, for one simulated world. See {@link Simulation#running}.
+ */
+public interface SimApplication {
+
+    /**
+     * An empty state machine in memory. Equal states at equal positions must write equal snapshots.
+     */
+    StateMachine newMachine();
+
+    /**
+     * The next command of a client, of at most 4,000 bytes. It may never be decided.
+     *
+     * @param nowMillis the virtual time since the world began
+     */
+    Bytes command(SimRandom random, long nowMillis);
+
+    /**
+     * Hears the result of each decided command once, in order. Returns the rule that it breaks, if
+     * any.
+     */
+    Optional<String> decided(Bytes command, Bytes result);
+}
