@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -69,9 +70,11 @@ final class LinkedRepository {
         Path folder = Files.createDirectories(group.resolve(artifact).resolve(version));
         String file = artifact + "-" + version;
         Files.writeString(folder.resolve(file + ".pom"), pom);
-        Path jar = module.resolve("target").resolve(file + ".jar");
-        if (Files.exists(jar)) {
-            Files.copy(jar, folder.resolve(file + ".jar"));
+        for (String jar : List.of(file + ".jar", file + "-tests.jar")) {
+            Path built = module.resolve("target").resolve(jar);
+            if (Files.exists(built)) {
+                Files.copy(built, folder.resolve(jar));
+            }
         }
     }
 }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 class OutsideIT {
 
     private static final List<String> PROJECTS =
-            List.of("client", "counter", "engine", "store", "transport");
+            List.of("client", "counter", "engine", "program", "store", "transport");
 
     @TempDir Path directory;
 
