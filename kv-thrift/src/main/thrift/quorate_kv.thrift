@@ -385,6 +385,17 @@ struct Past {
   3: list<PastEvent> events
 }
 
+struct FrontEndStatus {
+  1: string protocol
+  // Where it listens.
+  2: string address
+  3: bool tls
+  // Those that are open; absent if it does not count them.
+  4: optional i32 connections
+  // Calls or commands since the node's start, refused ones too.
+  5: i64 calls
+}
+
 struct ProgramStatus {
   1: string name
   2: i32 version
@@ -457,6 +468,8 @@ struct StatusReply {
   49: i64 clock_behind_millis
   // The programs that the node has.
   50: list<ProgramStatus> programs
+  // The protocols over which it serves clients.
+  51: list<FrontEndStatus> front_ends
 }
 
 struct SetFaultRequest {

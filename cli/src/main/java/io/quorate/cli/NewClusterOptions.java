@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The properties of a new cluster, as options. */
@@ -68,13 +69,7 @@ final class NewClusterOptions {
             description = "The same for pages and metrics (default: 9400).")
     private @Nullable Integer httpPort;
 
-    @Option(
-            names = "--thrift-port",
-            paramLabel = "PORT",
-            description =
-                    "The same for clients over Thrift, such as 9090 (default: they are not"
-                            + " served).")
-    private @Nullable Integer thriftPort;
+    @Mixin private FrontEndPorts frontEndPorts = new FrontEndPorts();
 
     @Option(
             names = "--tls",
@@ -130,7 +125,7 @@ final class NewClusterOptions {
                 clientPort == null ? ports.client() : clientPort,
                 peerPort == null ? ports.peer() : peerPort,
                 httpPort == null ? ports.http() : httpPort,
-                thriftPort == null ? -1 : thriftPort,
+                frontEndPorts.given(),
                 tls,
                 secure,
                 insecure);
@@ -165,11 +160,13 @@ final class NewClusterOptions {
                 || clientPort != null
                 || peerPort != null
                 || httpPort != null
-                || thriftPort != null) {
+                || !frontEndPorts.given().isEmpty()) {
             throw new UsageException(
                     folder.path()
                             + " holds a cluster already: leave out the options for a new one"
-                            + " (--host, --client-port, --peer-port, --http-port, --thrift-port,"
+                            + " (--host, --client-port, --peer-port, --http-port, "
+                            + FrontEndPorts.names()
+                            + ","
                             + " --tls, --secure, --spare, --insecure)");
         }
     }

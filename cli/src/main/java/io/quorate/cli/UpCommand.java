@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -197,6 +198,18 @@ final class UpCommand implements Callable<Integer> {
         }
     }
 
+    private static Map<String, String> furtherEndpoints(Config config) {
+        return config.members().stream()
+                .flatMap(member -> member.furtherAddresses().entrySet().stream())
+                .filter(address -> !address.getValue().isEmpty())
+                .collect(
+                        Collectors.toMap(
+                                Map.Entry::getKey,
+                                Map.Entry::getValue,
+                                (some, next) -> some + "," + next,
+                                TreeMap::new));
+    }
+
     private void print(
             ClusterFolder folder,
             Config config,
@@ -237,6 +250,8 @@ final class UpCommand implements Callable<Integer> {
         }
         table.print(out);
         out.println("endpoints: " + all);
+        furtherEndpoints(config)
+                .forEach((protocol, addresses) -> out.println(protocol + ": " + addresses));
         out.println("logs: " + folder.log(leader).getParent());
         for (Config.MemberConfig member : config.members()) {
             if (member.id().equals(leader) && !member.httpAddress().isEmpty()) {

@@ -9,6 +9,8 @@ import io.quorate.cli.command.Terminal;
 import io.quorate.cli.command.TypedName;
 import io.quorate.kv.health.ClusterVerdict;
 import io.quorate.kv.health.NodeVerdict;
+import io.quorate.kv.protocol.KvProtocol;
+import io.quorate.kv.v1.FrontEndStatus;
 import io.quorate.kv.v1.StatusReply;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -128,6 +130,28 @@ final class StatusText {
         }
         table.print(out, "version", "data", "lag");
         EngineText.lines(replies.values()).forEach(out::println);
+        printFrontEnds(out);
+    }
+
+    /** The protocols other than the main one, whose addresses are in the table of nodes. */
+    private void printFrontEnds(PrintWriter out) {
+        if (replies.values().stream().allMatch(reply -> reply.getFrontEndsCount() <= 1)) {
+            return;
+        }
+        Table table = new Table("protocol", "node", "address", "connections", "calls");
+        for (StatusReply reply : replies.values()) {
+            for (FrontEndStatus each : reply.getFrontEndsList()) {
+                if (!each.getProtocol().equals(KvProtocol.DEFAULT)) {
+                    table.row(
+                            each.getProtocol(),
+                            reply.getNode(),
+                            each.getAddress(),
+                            each.hasConnections() ? each.getConnections() : UNKNOWN,
+                            each.getCalls());
+                }
+            }
+        }
+        table.print(out, "calls", "connections");
     }
 
     private void printVerdict(PrintWriter out) {

@@ -1,24 +1,27 @@
 package io.quorate.cli.local;
 
+import io.quorate.server.config.ClientProtocols;
 import io.quorate.server.config.ConfigReader;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** The config of a new cluster, with comments for those who change it. */
 final class ConfigText {
 
-    /** A member, as the config has it; without a Thrift address if that is empty. */
+    /** A member, as the config has it, with its further addresses by protocol. */
     record MemberText(
             int id,
             String address,
             String clientAddress,
             String httpAddress,
-            String thriftAddress) {
+            Map<String, String> further) {
 
         /** Where it listens. */
         List<String> addresses() {
-            return Stream.of(address, clientAddress, httpAddress, thriftAddress)
-                    .filter(given -> !given.isEmpty())
+            return Stream.concat(
+                            Stream.of(address, clientAddress, httpAddress),
+                            further.values().stream())
                     .toList();
         }
     }
@@ -95,9 +98,8 @@ final class ConfigText {
         key("address", member.address());
         key("client_address", member.clientAddress());
         key("http_address", member.httpAddress());
-        if (!member.thriftAddress().isEmpty()) {
-            key("thrift_address", member.thriftAddress());
-        }
+        member.further()
+                .forEach((protocol, address) -> key(ClientProtocols.addressKey(protocol), address));
     }
 
     private void tls(NewCluster cluster, ClusterFolder folder) {

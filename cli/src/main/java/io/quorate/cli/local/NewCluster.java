@@ -15,9 +15,13 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -34,7 +38,7 @@ import java.util.stream.Stream;
  *     next ports; 0 for free ports
  * @param peerPort the same for the traffic between nodes
  * @param httpPort the same for the pages and metrics of nodes
- * @param thriftPort the same for clients over Thrift; -1 if these are not served
+ * @param furtherPorts the same for each further client protocol that is served, by its name
  * @param tls whether nodes authenticate each other by certificates
  * @param secure whether clients must authenticate, over TLS and with tokens of users; nodes then
  *     always authenticate each other by certificates
@@ -51,7 +55,7 @@ public record NewCluster(
         int clientPort,
         int peerPort,
         int httpPort,
-        int thriftPort,
+        Map<String, Integer> furtherPorts,
         boolean tls,
         boolean secure,
         boolean insecure) {
@@ -60,6 +64,7 @@ public record NewCluster(
 
     public NewCluster {
         hosts = List.copyOf(hosts);
+        furtherPorts = Map.copyOf(furtherPorts);
         tls |= secure;
         if (hosts.isEmpty() || (hosts.size() != 1 && hosts.size() != nodes)) {
             throw new IllegalArgumentException(
@@ -136,22 +141,22 @@ public record NewCluster(
     }
 
     private String toml(ClusterFolder folder) throws IOException {
-        List<Integer> free = UnusedPorts.find(4 * nodes);
+        Iterator<Integer> free = UnusedPorts.find((3 + furtherPorts.size()) * nodes).iterator();
         List<ConfigText.MemberText> members = new ArrayList<>();
         for (int i = 0; i < nodes; i++) {
             String host = hosts.size() == 1 ? hosts.get(0) : hosts.get(i);
             int step = hosts.size() == 1 ? i : 0;
-            int peer = peerPort == 0 ? free.get(4 * i) : peerPort + step;
-            int client = clientPort == 0 ? free.get(4 * i + 1) : clientPort + step;
-            int http = httpPort == 0 ? free.get(4 * i + 2) : httpPort + step;
-            int thrift = thriftPort == 0 ? free.get(4 * i + 3) : thriftPort + step;
+            Function<Integer, String> address =
+                    first -> new HostPort(host, first == 0 ? free.next() : first + step).toString();
+            Map<String, String> further = new TreeMap<>();
+            furtherPorts.forEach((protocol, first) -> further.put(protocol, address.apply(first)));
             members.add(
                     new ConfigText.MemberText(
                             i + 1,
-                            new HostPort(host, peer).toString(),
-                            new HostPort(host, client).toString(),
-                            new HostPort(host, http).toString(),
-                            thriftPort < 0 ? "" : new HostPort(host, thrift).toString()));
+                            address.apply(peerPort),
+                            address.apply(clientPort),
+                            address.apply(httpPort),
+                            further));
         }
         requireOwnPorts(members);
         return new ConfigText(this, members, folder).toString();

@@ -39,6 +39,7 @@ import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -53,6 +54,7 @@ final class GrpcFrontEnd implements KvFrontEnd {
     private final Set<ServedCalls> streams = ConcurrentHashMap.newKeySet();
     private final Server server;
     private final String host;
+    private final ServedConnections connections;
     private final HealthStatusManager health = new HealthStatusManager();
 
     /** Whether new streams must end at once; set before the existing ones are ended. */
@@ -64,6 +66,7 @@ final class GrpcFrontEnd implements KvFrontEnd {
 
     GrpcFrontEnd(FrontEndContext context, ServerLimits limits) {
         this.host = context.host();
+        this.connections = new ServedConnections(limits);
         this.threads =
                 Loops.threads("kv-grpc", Math.max(2, Runtime.getRuntime().availableProcessors()));
         try {
@@ -74,7 +77,7 @@ final class GrpcFrontEnd implements KvFrontEnd {
                             .bossEventLoopGroup(threads)
                             .workerEventLoopGroup(threads)
                             .channelType(Loops.serverChannelType())
-                            .addTransportFilter(new ServedConnections(limits))
+                            .addTransportFilter(connections)
                             .addService(
                                     definition(
                                             GrpcMethods.SERVICE,
@@ -284,6 +287,11 @@ final class GrpcFrontEnd implements KvFrontEnd {
         GrpcSink<A> sink =
                 new GrpcSink<>((ServerCallStreamObserver<A>) reply, CONNECTION.get().new Answer());
         sink.follow(service.open(method, request, sink));
+    }
+
+    @Override
+    public OptionalInt openConnections() {
+        return OptionalInt.of(connections.count());
     }
 
     @Override

@@ -41,6 +41,11 @@ final class ServedConnections extends ServerTransportFilter {
         }
     }
 
+    /** The open connections that have made a call. */
+    int count() {
+        return places.get();
+    }
+
     private boolean takePlace() {
         boolean free = places.incrementAndGet() <= limits.connectionsMax();
         if (!free) {

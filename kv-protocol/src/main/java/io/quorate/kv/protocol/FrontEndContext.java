@@ -13,6 +13,8 @@ import java.util.Optional;
  * @param messageBytesMax the largest request
  * @param admission chooses the service that handles each call
  * @param administers whether the calls of {@link KvMethod#administration} are served too
+ * @param node for a front end whose requests are not those of {@link KvMethod}; a server always
+ *     gives it
  */
 public record FrontEndContext(
         String address,
@@ -20,7 +22,8 @@ public record FrontEndContext(
         ClientCertificates certificates,
         int messageBytesMax,
         KvAdmission admission,
-        boolean administers) {
+        boolean administers,
+        Optional<KvNode> node) {
 
     /** Whether clients show certificates. */
     public enum ClientCertificates {
@@ -28,6 +31,17 @@ public record FrontEndContext(
         REQUIRED,
         /** Clients may connect without a certificate; an untrusted one is still refused. */
         OPTIONAL
+    }
+
+    /** Without a node. */
+    public FrontEndContext(
+            String address,
+            Optional<KvTls> tls,
+            ClientCertificates certificates,
+            int messageBytesMax,
+            KvAdmission admission,
+            boolean administers) {
+        this(address, tls, certificates, messageBytesMax, admission, administers, Optional.empty());
     }
 
     /** Without TLS and administration, and with one service for all callers. */

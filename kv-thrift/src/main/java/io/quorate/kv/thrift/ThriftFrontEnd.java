@@ -20,6 +20,7 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -125,6 +126,11 @@ final class ThriftFrontEnd implements KvFrontEnd {
     /** How many connections are open. */
     int connections() {
         return connections.size();
+    }
+
+    @Override
+    public OptionalInt openConnections() {
+        return OptionalInt.of(connections());
     }
 
     @Override

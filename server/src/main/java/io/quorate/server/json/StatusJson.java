@@ -1,8 +1,10 @@
 package io.quorate.server.json;
 
 import io.quorate.api.Bytes;
+import io.quorate.kv.v1.FrontEndStatus;
 import io.quorate.kv.v1.LinkStatus;
 import io.quorate.kv.v1.MemberStatus;
+import io.quorate.kv.v1.ProgramStatus;
 import io.quorate.kv.v1.StatusReply;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,12 +67,36 @@ public final class StatusJson {
                         .put("version", reply.getVersion())
                         .put("members", members)
                         .put("links", links)
+                        .put(
+                                "frontEnds",
+                                reply.getFrontEndsList().stream()
+                                        .map(StatusJson::frontEnd)
+                                        .toList())
+                        .put(
+                                "programs",
+                                reply.getProgramsList().stream().map(StatusJson::program).toList())
                         .put("counters", counters(reply));
         if (!reply.getDigest().isEmpty()) {
             object.put("digest", Bytes.copyOf(reply.getDigest().toByteArray()).toHex())
                     .put("digestPosition", reply.getDigestPosition());
         }
         return object;
+    }
+
+    private static Json frontEnd(FrontEndStatus frontEnd) {
+        return new Json()
+                .put("protocol", frontEnd.getProtocol())
+                .put("address", frontEnd.getAddress())
+                .put("tls", frontEnd.getTls())
+                .put("connections", orNull(frontEnd.hasConnections(), frontEnd.getConnections()))
+                .put("calls", frontEnd.getCalls());
+    }
+
+    private static Json program(ProgramStatus program) {
+        return new Json()
+                .put("name", program.getName())
+                .put("version", program.getVersion())
+                .put("jar", program.getJar());
     }
 
     private static Json counters(StatusReply reply) {

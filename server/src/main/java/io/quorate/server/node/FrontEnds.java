@@ -7,8 +7,10 @@ import io.quorate.kv.protocol.FrontEndContext;
 import io.quorate.kv.protocol.KvAdmission;
 import io.quorate.kv.protocol.KvFrontEnd;
 import io.quorate.kv.protocol.KvFrontEndProvider;
+import io.quorate.kv.protocol.KvNode;
 import io.quorate.kv.protocol.KvSecurity;
 import io.quorate.kv.protocol.KvService;
+import io.quorate.kv.v1.FrontEndStatus;
 import io.quorate.server.access.Gate;
 import io.quorate.server.config.ClientProtocols;
 import io.quorate.server.config.NodeConfig;
@@ -19,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -45,10 +48,14 @@ final class FrontEnds implements AutoCloseable {
         KvService of(String protocol, Function<Member, String> clientAddress);
     }
 
+    /** A front end, which may not know its address once it has closed. */
+    private record Served(KvFrontEnd frontEnd, String address, LongAdder calls) {}
+
     private final NodeConfig config;
     private final Gate gate;
     private final Function<Member, String> clientAddress;
-    private final Map<String, KvFrontEnd> byProtocol = new ConcurrentSkipListMap<>();
+    private final Map<String, Served> byProtocol = new ConcurrentSkipListMap<>();
+
     private final List<ForwardingService> forwardings = new ArrayList<>();
 
     /**
@@ -96,19 +103,30 @@ final class FrontEnds implements AutoCloseable {
             Function<Member, String> memberAddress,
             Services services,
             Optional<KvService> administration) {
+        KvService service = services.of(protocol, memberAddress);
+        Optional<ForwardingService> forwarding =
+                Optional.ofNullable(engine).map(known -> forwarding(known, memberAddress, service));
+        KvAdmission admission = admission(service, forwarding, administration);
+        KvNode node =
+                new ServedNode(
+                        forwarding.isPresent() ? forwarding.get() : service,
+                        gate,
+                        config.kvLimits(),
+                        new LongAdder());
         FrontEndContext context =
                 new FrontEndContext(
                         address,
                         config.clients().tls(),
                         config.clients().certificates(),
                         config.kvLimits().commandBytesMax() + OVERHEAD_BYTES_MAX,
-                        admission(
-                                engine,
-                                memberAddress,
-                                services.of(protocol, memberAddress),
-                                administration),
-                        administration.isPresent());
-        byProtocol.put(protocol, KvFrontEndProvider.all().named(protocol).serve(context));
+                        (caller, method) -> {
+                            node.calls().increment();
+                            return admission.servedTo(caller, method);
+                        },
+                        administration.isPresent(),
+                        Optional.of(node));
+        KvFrontEnd frontEnd = KvFrontEndProvider.all().named(protocol).serve(context);
+        byProtocol.put(protocol, new Served(frontEnd, frontEnd.address(), node.calls()));
     }
 
     /**
@@ -116,14 +134,22 @@ final class FrontEnds implements AutoCloseable {
      * again.
      */
     private KvAdmission admission(
-            @Nullable ConsensusEngine engine,
-            Function<Member, String> memberAddress,
             KvService service,
+            Optional<ForwardingService> forwarding,
             Optional<KvService> administration) {
         KvAdmission here = gate.before(service, administration);
-        if (engine == null || !config.forwards()) {
+        if (forwarding.isEmpty() || !config.forwards()) {
             return here;
         }
+        return (caller, method) ->
+                caller.forwarded()
+                        ? here.servedTo(caller, method)
+                        : gate.before(forwarding.get().to(caller), administration)
+                                .servedTo(caller, method);
+    }
+
+    private ForwardingService forwarding(
+            ConsensusEngine engine, Function<Member, String> memberAddress, KvService service) {
         KvSecurity asClient = config.clients().asClient().forwarding();
         ForwardingService forwarding =
                 new ForwardingService(
@@ -133,16 +159,30 @@ final class FrontEnds implements AutoCloseable {
                         address -> Replicas.connect(address, asClient),
                         config.engineLimits().proposalTimeout().toNanos());
         forwardings.add(forwarding);
-        return (caller, method) ->
-                caller.forwarded()
-                        ? here.servedTo(caller, method)
-                        : gate.before(forwarding.to(caller), administration)
-                                .servedTo(caller, method);
+        return forwarding;
     }
 
     private static String address(
             ConsensusEngine engine, int node, Function<Member, String> memberAddress) {
         return engine.status().membership().member(NodeId.of(node)).map(memberAddress).orElse("");
+    }
+
+    /** The front ends, for the node's status. */
+    List<FrontEndStatus> status() {
+        return byProtocol.entrySet().stream()
+                .map(each -> status(each.getKey(), each.getValue()))
+                .toList();
+    }
+
+    private FrontEndStatus status(String protocol, Served served) {
+        FrontEndStatus.Builder status =
+                FrontEndStatus.newBuilder()
+                        .setProtocol(protocol)
+                        .setAddress(served.address())
+                        .setTls(config.clients().tls().isPresent())
+                        .setCalls(served.calls().sum());
+        served.frontEnd().openConnections().ifPresent(status::setConnections);
+        return status.build();
     }
 
     /** Logs the addresses at which clients are served. */
@@ -158,22 +198,22 @@ final class FrontEnds implements AutoCloseable {
 
     /** The address of the front end of a protocol, {@code host:port}; empty if there is none. */
     Optional<String> address(String protocol) {
-        return Optional.ofNullable(byProtocol.get(protocol)).map(KvFrontEnd::address);
+        return Optional.ofNullable(byProtocol.get(protocol)).map(Served::address);
     }
 
     /** Reports to health checks that the node serves no clients. */
     void tellNotServing() {
-        byProtocol.values().forEach(KvFrontEnd::tellNotServing);
+        byProtocol.values().forEach(served -> served.frontEnd().tellNotServing());
     }
 
     /** Cuts all connections at once. */
     void kill() {
-        byProtocol.values().forEach(KvFrontEnd::kill);
+        byProtocol.values().forEach(served -> served.frontEnd().kill());
     }
 
     @Override
     public void close() {
-        byProtocol.values().forEach(KvFrontEnd::close);
+        byProtocol.values().forEach(served -> served.frontEnd().close());
         forwardings.forEach(ForwardingService::close);
     }
 }

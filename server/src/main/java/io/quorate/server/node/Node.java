@@ -406,6 +406,7 @@ public final class Node implements AutoCloseable {
                 context.getBean(DiskWatch.class).addTo(ownStatus(clientAddress));
         return context.getBean(Footprint.class)
                 .addTo(programs().addTo(status))
+                .addAllFrontEnds(frontEnds.status())
                 .setPage(addresses.page(httpAddress()));
     }
 

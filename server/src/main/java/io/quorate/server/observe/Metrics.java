@@ -12,6 +12,7 @@ import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.quorate.kv.KvStatistics;
+import io.quorate.kv.v1.FrontEndStatus;
 import io.quorate.kv.v1.LinkStatus;
 import io.quorate.kv.v1.MemberStatus;
 import io.quorate.kv.v1.StatusReply;
@@ -50,6 +51,7 @@ final class Metrics implements AutoCloseable {
         bindProcess();
         bindNode();
         bindStore();
+        status.getFrontEndsList().forEach(frontEnd -> bindFrontEnd(frontEnd.getProtocol()));
         Gauge.builder("quorate.clock.ahead.seconds", this::clockAheadSeconds)
                 .description("How far the node's clock is ahead of most; not a number if unknown.")
                 .register(registry);
@@ -169,6 +171,35 @@ final class Metrics implements AutoCloseable {
         Gauge.builder("quorate.kv." + name, () -> value.applyAsDouble(statistics))
                 .description(description)
                 .register(registry);
+    }
+
+    private void bindFrontEnd(String protocol) {
+        Gauge.builder(
+                        "quorate.frontend.connections",
+                        () ->
+                                frontEndValue(
+                                        protocol,
+                                        each ->
+                                                each.hasConnections()
+                                                        ? each.getConnections()
+                                                        : Double.NaN))
+                .description("Open connections of clients.")
+                .tag("protocol", protocol)
+                .register(registry);
+        FunctionCounter.builder(
+                        "quorate.frontend.calls",
+                        this,
+                        metrics -> metrics.frontEndValue(protocol, FrontEndStatus::getCalls))
+                .description("Calls or commands received, refused ones too.")
+                .tag("protocol", protocol)
+                .register(registry);
+    }
+
+    private double frontEndValue(String protocol, ToDoubleFunction<FrontEndStatus> value) {
+        return status.getFrontEndsList().stream()
+                .filter(each -> each.getProtocol().equals(protocol))
+                .mapToDouble(value)
+                .sum();
     }
 
     private void bindCounter(String name) {

@@ -15,10 +15,17 @@ export function showOwn(node) {
     "newest snapshot": node.snapshotPosition === 0 ? "none" : number(node.snapshotPosition),
     quorum: node.quorum || "none",
   }));
+  show(byId("front-ends"), node.frontEnds.map(frontEnd));
   show(byId("links"), node.links.length === 0 ? element("li", {}, "None.") : node.links.map(link));
 }
 
 const figures = all => Object.entries(all).map(([term, value]) => [element("dt", {}, term), element("dd", {}, value)]);
+
+function frontEnd(served) {
+  const open = served.connections === null ? "" : `${count(served.connections, "connection")}; `;
+  return element("li", {}, `${served.protocol} at ${served.address}${served.tls ? ", with TLS" : ""}`,
+    element("div", { class: "note" }, `${open}${count(served.calls, "call")} since the start`));
+}
 
 function link(to) {
   const state = to.connected

@@ -1,0 +1,60 @@
+package io.quorate.cli;
+
+import io.quorate.kv.protocol.KvFrontEndProvider;
+import io.quorate.server.config.ClientProtocols;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Spec;
+
+/** The option {@code --NAME-port} for each further client protocol on the class path. */
+@Command
+final class FrontEndPorts {
+
+    private final Map<String, OptionSpec> options = new TreeMap<>();
+
+    @Spec
+    void addTo(CommandSpec spec) {
+        for (KvFrontEndProvider protocol : ClientProtocols.further()) {
+            OptionSpec option =
+                    OptionSpec.builder(name(protocol))
+                            .type(Integer.class)
+                            .paramLabel("PORT")
+                            .description(
+                                    "As --client-port, for clients over "
+                                            + protocol.title()
+                                            + ", such as "
+                                            + protocol.defaultPort()
+                                            + " (default: they are not served).")
+                            .build();
+            options.put(protocol.name(), option);
+            spec.addOption(option);
+        }
+    }
+
+    private static String name(KvFrontEndProvider protocol) {
+        return "--" + protocol.name() + "-port";
+    }
+
+    static String names() {
+        return ClientProtocols.further().stream()
+                .map(FrontEndPorts::name)
+                .collect(Collectors.joining(", "));
+    }
+
+    /** The first port of each protocol that is to be served. A negative port means none. */
+    Map<String, Integer> given() {
+        Map<String, Integer> ports = new TreeMap<>();
+        options.forEach(
+                (protocol, option) -> {
+                    Integer port = option.getValue();
+                    if (port != null && port >= 0) {
+                        ports.put(protocol, port);
+                    }
+                });
+        return ports;
+    }
+}
