@@ -48,6 +48,7 @@
     <module>testkit</module>
     <module>kv-grpc</module>
     <module>kv-thrift</module>
+    <module>kv-resp</module>
     <module>transport-net</module>
     <module>transport-grpc</module>
     <module>transport-thrift</module>
@@ -82,11 +83,13 @@
     <gson.version>2.14.0</gson.version>
     <guava.version>33.8.0-jre</guava.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
+    <jedis.version>8.0.2</jedis.version>
     <jline.version>3.30.16</jline.version>
     <jmh.version>1.37</jmh.version>
     <jqwik.version>1.9.3</jqwik.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>5.14.4</junit.version>
+    <lettuce.version>7.9.0.RELEASE</lettuce.version>
     <logback.version>1.5.38</logback.version>
     <micrometer.version>1.17.2</micrometer.version>
     <micronaut.version>4.10.26</micronaut.version>
@@ -195,6 +198,11 @@
       <dependency>
         <groupId>io.quorate</groupId>
         <artifactId>kv-thrift</artifactId>
+        <version>${revision}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>kv-resp</artifactId>
         <version>${revision}</version>
       </dependency>
       <dependency>

@@ -123,6 +123,7 @@ class ArchitectureTest {
                         "io.quorate.paxos..",
                         "io.quorate.transport..",
                         "io.quorate.kv.grpc..",
+                        "io.quorate.kv.resp..",
                         "io.quorate.kv.thrift..",
                         "io.quorate.kv.rocksdb..")
                 .check(quorate);
@@ -144,7 +145,8 @@ class ArchitectureTest {
                 .check(quorate);
         noClasses()
                 .that()
-                .resideInAnyPackage("io.quorate.kv.grpc..", "io.quorate.kv.thrift..")
+                .resideInAnyPackage(
+                        "io.quorate.kv.grpc..", "io.quorate.kv.resp..", "io.quorate.kv.thrift..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("io.quorate.kv.client..", "io.quorate.server..")
@@ -166,7 +168,7 @@ class ArchitectureTest {
                                 "io.quorate.kv",
                                 "io.quorate.api.."))
                 .check(quorate);
-        slices().matching("io.quorate.kv.(grpc|thrift)..")
+        slices().matching("io.quorate.kv.(grpc|resp|thrift)..")
                 .should()
                 .notDependOnEachOther()
                 .check(quorate);
@@ -254,6 +256,7 @@ class ArchitectureTest {
                 "io.netty..",
                 "io.quorate.transport.grpc..",
                 "io.quorate.kv.grpc..",
+                "io.quorate.kv.resp..",
                 "io.quorate.kv.thrift..",
                 "io.quorate.bench.transport..");
         onlyIn("io.grpc..", "io.quorate.transport.grpc..", "io.quorate.kv.grpc..");

@@ -27,6 +27,7 @@ class ServerScopesTest {
                     "transport-grpc",
                     "transport-thrift",
                     "kv-grpc",
+                    "kv-resp",
                     "kv-thrift",
                     "kv-rocksdb");
 

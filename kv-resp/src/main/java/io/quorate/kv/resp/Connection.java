@@ -1,0 +1,218 @@
+package io.quorate.kv.resp;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.quorate.api.Bytes;
+import io.quorate.kv.resp.batch.Lanes;
+import io.quorate.kv.resp.batch.Pipeline;
+import io.quorate.kv.resp.command.Client;
+import io.quorate.kv.resp.command.Server;
+import java.io.IOException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Moves the requests of one client into its pipeline, and the replies out. While the pipeline is
+ * full or too many replies are unread, it stops reading.
+ */
+final class Connection extends ChannelInboundHandlerAdapter implements Pipeline.Owner {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Connection.class);
+
+    /**
+     * How long a client may stay unknown and silent, or leave its replies unread while requests
+     * wait.
+     */
+    private static final long STALL_SECONDS = 60;
+
+    /** A write that waits takes this much memory, however short it is. */
+    private static final int WRITE_BYTES_MIN = 256;
+
+    enum Event {
+        /** Comes every second. */
+        CHECK_IDLE,
+        /** The node stops: answer what has begun, and close. */
+        DRAIN
+    }
+
+    private final Client client;
+    private final Channel channel;
+    private final Buffers buffers;
+    private final Input input;
+    private final Pipeline pipeline;
+    private long unreadBytes;
+    private long countedBytes;
+    private boolean inputEnded;
+    private boolean ended;
+
+    private Connection(Client client, Lanes lanes, Buffers buffers) {
+        this.client = client;
+        this.channel = client.channel();
+        this.buffers = buffers;
+        this.input = new Input(client);
+        this.pipeline = new Pipeline(lanes, this);
+    }
+
+    /** Serves a new connection, unless there are too many. */
+    static void serve(Channel channel, Server server, Lanes lanes, Buffers buffers) {
+        server.admit(channel)
+                .ifPresentOrElse(
+                        client ->
+                                channel.pipeline().addLast(new Connection(client, lanes, buffers)),
+                        () ->
+                                channel.writeAndFlush(
+                                                Unpooled.copiedBuffer(
+                                                        "-ERR max number of clients reached\r\n",
+                                                        ISO_8859_1))
+                                        .addListener(ChannelFutureListener.CLOSE));
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        input.add((ByteBuf) message);
+        if (ended) {
+            input.release();
+        }
+        advance();
+    }
+
+    @Override
+    public void advance() {
+        do {
+            if (!isBackedUp()) {
+                input.fill(pipeline);
+            }
+        } while (!ended && sendReplies());
+        if (ended) {
+            return;
+        }
+        if (!countMemory() && client.isEvictable()) {
+            LOG.warn(
+                    "closes the RESP connection of {}: all connections hold more than {} bytes;"
+                        + " send less at once, and read the replies",
+                    channel.remoteAddress(),
+                    buffers.totalBytesMax());
+            close();
+        } else if (pipeline.isEmpty()
+                && (client.isQuitting() || (inputEnded && input.isExhausted()))) {
+            abandon();
+        } else {
+            if (!isBackedUp()) {
+                pipeline.schedule();
+            }
+            channel.config().setAutoRead(input.wantsMore());
+        }
+    }
+
+    private boolean isBackedUp() {
+        return unreadBytes
+                >= (input.wasAuthenticated() ? buffers.unreadBytesMax() : Buffers.SMALL_BYTES);
+    }
+
+    /** Sends the replies that are due in one write, and returns whether there were any. */
+    private boolean sendReplies() {
+        Bytes reply = pipeline.nextReply();
+        if (reply == null) {
+            return false;
+        }
+        ByteBuf out = channel.alloc().ioBuffer(Math.max(WRITE_BYTES_MIN, reply.size()));
+        for (; reply != null; reply = pipeline.nextReply()) {
+            out.writeBytes(reply.asByteBuffer());
+        }
+        int size = Math.max(WRITE_BYTES_MIN, out.readableBytes());
+        unreadBytes += size;
+        channel.writeAndFlush(out).addListener(written -> sent(size));
+        return true;
+    }
+
+    private void sent(int size) {
+        boolean waited = isBackedUp();
+        unreadBytes -= size;
+        if (heldBytes() < countedBytes) {
+            countMemory();
+        }
+        if (waited && !isBackedUp()) {
+            channel.eventLoop().execute(this::advance);
+        }
+    }
+
+    private long heldBytes() {
+        return unreadBytes
+                + (ended ? 0 : input.heldBytes() + pipeline.bytes() + client.heldBytes());
+    }
+
+    private boolean countMemory() {
+        long before = countedBytes;
+        countedBytes = heldBytes();
+        return buffers.resize(before, countedBytes);
+    }
+
+    /** Closes the connection after the replies that were sent already. */
+    @Override
+    public void abandon() {
+        end();
+        channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
+    }
+
+    private void close() {
+        end();
+        channel.close();
+    }
+
+    private void end() {
+        ended = true;
+        input.release();
+        pipeline.clear();
+        countMemory();
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (event instanceof ChannelInputShutdownEvent) {
+            inputEnded = true;
+            advance();
+        } else if (event == Event.DRAIN) {
+            client.quit();
+            advance();
+        } else if (event == Event.CHECK_IDLE && isOverdue()) {
+            close();
+        }
+    }
+
+    private boolean isOverdue() {
+        long idle = client.idleSeconds();
+        int idleMax = client.server().idleSecondsMax();
+        if (idleMax > 0 && idle > idleMax && pipeline.isEmpty() && unreadBytes == 0) {
+            return true;
+        }
+        return idle > STALL_SECONDS
+                && (isBackedUp()
+                        || ended
+                        || !(input.wasAuthenticated() || client.isAuthenticated()));
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext context) {
+        end();
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
+        if (failure instanceof IOException || failure.getCause() instanceof IOException) {
+            LOG.debug("the RESP connection of {} failed", channel.remoteAddress(), failure);
+        } else {
+            LOG.error(
+                    "the RESP connection of {} failed unexpectedly",
+                    channel.remoteAddress(),
+                    failure);
+        }
+        close();
+    }
+}

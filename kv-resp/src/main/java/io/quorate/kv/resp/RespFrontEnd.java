@@ -1,0 +1,153 @@
+package io.quorate.kv.resp;
+
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.epoll.Epoll;
+import io.netty.channel.epoll.EpollIoHandler;
+import io.netty.channel.epoll.EpollServerSocketChannel;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.EventExecutor;
+import io.quorate.api.HostPort;
+import io.quorate.kv.protocol.FrontEndContext;
+import io.quorate.kv.protocol.KvFrontEnd;
+import io.quorate.kv.protocol.KvNode;
+import io.quorate.kv.resp.batch.Lanes;
+import io.quorate.kv.resp.command.Client;
+import io.quorate.kv.resp.command.Server;
+import java.net.InetSocketAddress;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Listens for clients. Each thread batches the commands of its own connections, so there are few
+ * threads.
+ */
+final class RespFrontEnd implements KvFrontEnd {
+
+    private static final int THREADS_MAX = 8;
+    private static final int BACKLOG = 1_024;
+    private static final long CLOSE_SECONDS = 2;
+
+    private final FrontEndContext context;
+    private final Server server;
+    private final Optional<ServerTls> tls;
+    private final Buffers buffers = new Buffers();
+    private final Map<EventExecutor, Lanes> lanes = new ConcurrentHashMap<>();
+    private final EventLoopGroup threads;
+    private final Channel listener;
+    private final String address;
+
+    RespFrontEnd(FrontEndContext context, KvNode node) {
+        this.context = context;
+        this.server = new Server(node);
+        this.tls = context.tls().map(files -> new ServerTls(files, context.certificates()));
+        this.threads =
+                new MultiThreadIoEventLoopGroup(
+                        Math.min(THREADS_MAX, (Runtime.getRuntime().availableProcessors() + 1) / 2),
+                        new DefaultThreadFactory("kv-resp", true),
+                        Epoll.isAvailable()
+                                ? EpollIoHandler.newFactory()
+                                : NioIoHandler.newFactory());
+        this.listener = listen();
+        this.address =
+                new HostPort(
+                                context.host(),
+                                ((InetSocketAddress) listener.localAddress()).getPort())
+                        .toString();
+        threads.scheduleWithFixedDelay(
+                () -> tellAll(Connection.Event.CHECK_IDLE), 1, 1, TimeUnit.SECONDS);
+    }
+
+    private Channel listen() {
+        try {
+            return new ServerBootstrap()
+                    .group(threads)
+                    .channel(
+                            Epoll.isAvailable()
+                                    ? EpollServerSocketChannel.class
+                                    : NioServerSocketChannel.class)
+                    .option(ChannelOption.SO_BACKLOG, BACKLOG)
+                    .option(ChannelOption.SO_REUSEADDR, true)
+                    .childOption(ChannelOption.TCP_NODELAY, true)
+                    .childOption(ChannelOption.SO_KEEPALIVE, true)
+                    .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
+                    .childHandler(new Acceptor())
+                    .bind(new InetSocketAddress(context.host(), context.port()))
+                    .syncUninterruptibly()
+                    .channel();
+        } catch (Exception e) {
+            // Netty rethrows the JDK's exceptions, checked ones too.
+            threads.shutdownGracefully(0, 0, TimeUnit.SECONDS);
+            throw new IllegalStateException(
+                    "cannot serve clients at " + context.address() + ": " + e.getMessage(), e);
+        }
+    }
+
+    private final class Acceptor extends ChannelInitializer<Channel> {
+        @Override
+        protected void initChannel(Channel channel) {
+            tls.ifPresent(layer -> channel.pipeline().addLast(layer.newHandler()));
+            Connection.serve(
+                    channel,
+                    server,
+                    lanes.computeIfAbsent(
+                            channel.eventLoop(), loop -> new Lanes(server.node(), loop)),
+                    buffers);
+        }
+    }
+
+    private void tellAll(Connection.Event event) {
+        server.clients()
+                .forEach(client -> client.channel().pipeline().fireUserEventTriggered(event));
+    }
+
+    @Override
+    public String address() {
+        return address;
+    }
+
+    @Override
+    public OptionalInt openConnections() {
+        return OptionalInt.of(server.clients().size());
+    }
+
+    @Override
+    public void kill() {
+        if (stopListening()) {
+            stopThreads();
+        }
+    }
+
+    @Override
+    public void close() {
+        if (stopListening()) {
+            tellAll(Connection.Event.DRAIN);
+            long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(CLOSE_SECONDS);
+            for (Client client : server.clients()) {
+                client.channel()
+                        .closeFuture()
+                        .awaitUninterruptibly(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+            }
+            stopThreads();
+        }
+    }
+
+    private boolean stopListening() {
+        return !threads.isShuttingDown() && listener.close().awaitUninterruptibly().isDone();
+    }
+
+    private void stopThreads() {
+        server.clients().forEach(client -> client.channel().close());
+        threads.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS)
+                .awaitUninterruptibly(2 * CLOSE_SECONDS, TimeUnit.SECONDS);
+    }
+}

@@ -1,0 +1,42 @@
+package io.quorate.kv.resp;
+
+import io.quorate.kv.protocol.FrontEndContext;
+import io.quorate.kv.protocol.KvFrontEnd;
+import io.quorate.kv.protocol.KvFrontEndProvider;
+
+/** The client protocol {@code resp}. Its commands run in the program of the same name. */
+public final class RespFrontEndProvider implements KvFrontEndProvider {
+
+    public RespFrontEndProvider() {}
+
+    @Override
+    public String name() {
+        return "resp";
+    }
+
+    @Override
+    public String title() {
+        return "RESP";
+    }
+
+    @Override
+    public String description() {
+        return "the Redis protocol, versions 2 and 3";
+    }
+
+    @Override
+    public int defaultPort() {
+        return 6_379;
+    }
+
+    @Override
+    public KvFrontEnd serve(FrontEndContext context) {
+        return new RespFrontEnd(
+                context,
+                context.node()
+                        .orElseThrow(
+                                () ->
+                                        new IllegalArgumentException(
+                                                "RESP needs a context with a node")));
+    }
+}

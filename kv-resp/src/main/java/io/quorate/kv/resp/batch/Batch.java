@@ -1,0 +1,94 @@
+package io.quorate.kv.resp.batch;
+
+import com.google.protobuf.UnsafeByteOperations;
+import io.quorate.kv.resp.program.Access;
+import io.quorate.kv.resp.program.RespProgram;
+import io.quorate.kv.resp.program.UnitResult;
+import io.quorate.kv.resp.wire.RespError;
+import io.quorate.kv.v1.ProgramCall;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/** The jobs of one call of the program, and the pipelines that they come from. */
+final class Batch {
+
+    /** A pipeline, whose jobs end before an index of the batch. */
+    private record Share(Pipeline pipeline, int end) {}
+
+    private final Access access;
+    private final List<Job> jobs = new ArrayList<>();
+    private final List<Share> shares = new ArrayList<>();
+    private long bytesLeft;
+    private int sizeMax = Integer.MAX_VALUE;
+
+    /** Takes short reads, and jobs of one further access. The first job may have any size. */
+    Batch(Access access, int bytesMax) {
+        this.access = access;
+        this.bytesLeft = bytesMax;
+    }
+
+    /** Takes the jobs of a pipeline that fit, and returns whether there were any. */
+    boolean take(Pipeline pipeline) {
+        int before = jobs.size();
+        pipeline.offer(this::add);
+        return jobs.size() > before && shares.add(new Share(pipeline, jobs.size()));
+    }
+
+    private boolean add(Job job) {
+        boolean fits =
+                jobs.isEmpty()
+                        || (job.bytes() <= bytesLeft
+                                && jobs.size() < Math.min(sizeMax, job.batchSizeMax()));
+        if (!fits || (job.access() != Access.READ && job.access() != access)) {
+            return false;
+        }
+        bytesLeft -= job.bytes();
+        sizeMax = Math.min(sizeMax, job.batchSizeMax());
+        return jobs.add(job);
+    }
+
+    int size() {
+        return jobs.size();
+    }
+
+    ProgramCall call() {
+        ProgramCall.Builder call = ProgramCall.newBuilder().setProgram(RespProgram.NAME);
+        jobs.forEach(job -> call.addArguments(UnsafeByteOperations.unsafeWrap(job.unit())));
+        return call.build();
+    }
+
+    /**
+     * The program may have stopped early. The pipelines that it did not reach come first next time.
+     */
+    void complete(List<UnitResult> results) {
+        for (int i = 0; i < results.size(); i++) {
+            jobs.get(i).complete(results.get(i));
+        }
+        int lastReached = 0;
+        while (shares.get(lastReached).end() < results.size()) {
+            lastReached++;
+        }
+        Collections.rotate(shares, -lastReached - 1);
+        resume();
+    }
+
+    /** Has the jobs sent again in smaller batches, until the one that breaks a limit is alone. */
+    void split() {
+        jobs.forEach(job -> job.limitBatchSize(jobs.size() / 2));
+        resume();
+    }
+
+    void refuse(RespError error) {
+        jobs.forEach(job -> job.refuse(error));
+        resume();
+    }
+
+    void abandon() {
+        shares.forEach(share -> share.pipeline().abandon());
+    }
+
+    private void resume() {
+        shares.forEach(share -> share.pipeline().resume());
+    }
+}

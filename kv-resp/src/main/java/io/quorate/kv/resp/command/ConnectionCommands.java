@@ -1,0 +1,134 @@
+package io.quorate.kv.resp.command;
+
+import static io.quorate.kv.resp.command.ClientCommand.ANYBODY;
+import static io.quorate.kv.resp.command.LocalCommand.local;
+
+import io.quorate.api.Bytes;
+import io.quorate.kv.protocol.KvRole;
+import io.quorate.kv.resp.batch.Job;
+import io.quorate.kv.resp.command.ClientCommand.Control;
+import io.quorate.kv.resp.program.Databases;
+import io.quorate.kv.resp.wire.Reply;
+import io.quorate.kv.resp.wire.Request;
+import io.quorate.kv.resp.wire.RespError;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** The handshake, and the other commands about a connection itself. */
+final class ConnectionCommands {
+
+    private ConnectionCommands() {}
+
+    static List<ClientCommand> all() {
+        return List.of(
+                new Control("auth", -2, ANYBODY, ConnectionCommands::auth),
+                new Control("hello", -1, ANYBODY, ConnectionCommands::hello),
+                new Control("quit", -1, ANYBODY, (client, request) -> quit(client)),
+                new Control("reset", 1, ANYBODY, (client, request) -> reset(client)),
+                local("ping", -1, ConnectionCommands::ping),
+                local("echo", 2, (client, request, reply) -> reply.bulk(request.get(1))),
+                local("select", 2, ConnectionCommands::select),
+                local("time", 1, ConnectionCommands::time));
+    }
+
+    /** A token names its user, so the name that a client sends with it does not count. */
+    private static Job auth(Client client, Request request) {
+        requireNoTransaction(client);
+        if (request.size() > 3) {
+            throw RespError.syntax();
+        }
+        if (request.size() == 2 && !client.identity().nodeHasUsers()) {
+            throw new RespError(
+                    "ERR AUTH <password> called without any password configured for the default"
+                        + " user. Are you sure your configuration is correct?");
+        }
+        client.identity().authenticate(request.text(request.size() - 1));
+        return Job.answered(Reply.OK);
+    }
+
+    private static Job hello(Client client, Request request) {
+        requireNoTransaction(client);
+        boolean resp3 = request.size() == 1 ? client.isResp3() : asksForResp3(request);
+        Optional<String> secret = Optional.empty();
+        Optional<String> name = Optional.empty();
+        for (int i = 2; i < request.size(); i++) {
+            if (request.word(i).equals("auth") && i + 2 < request.size()) {
+                i += 2;
+                secret = Optional.of(request.text(i));
+            } else if (request.word(i).equals("setname") && i + 1 < request.size()) {
+                name = Optional.of(ClientListCommands.label(request.text(++i)));
+            } else {
+                throw new RespError(
+                        "ERR Syntax error in HELLO option '" + request.excerpt(i) + "'");
+            }
+        }
+        secret.ifPresent(client.identity()::authenticate);
+        client.identity().require(KvRole.READ, "hello");
+        name.ifPresent(given -> client.labels().put("name", given));
+        client.useResp3(resp3);
+        return Job.answered(greeting(client));
+    }
+
+    private static boolean asksForResp3(Request request) {
+        long version =
+                request.integer(
+                        1,
+                        Long.MIN_VALUE,
+                        Long.MAX_VALUE,
+                        "ERR Protocol version is not an integer or out of range");
+        if (version != 2 && version != 3) {
+            throw new RespError("NOPROTO unsupported protocol version");
+        }
+        return version == 3;
+    }
+
+    private static Bytes greeting(Client client) {
+        Reply reply = client.newReply().map(7);
+        reply.bulk("server").bulk("quorate");
+        reply.bulk("version").bulk(Server.VERSION);
+        reply.bulk("proto").integer(client.isResp3() ? 3 : 2);
+        reply.bulk("id").integer(client.id());
+        reply.bulk("mode").bulk("standalone");
+        reply.bulk("role").bulk("master");
+        return reply.bulk("modules").array(0).bytes();
+    }
+
+    private static void requireNoTransaction(Client client) {
+        if (client.transaction().isOpen()) {
+            client.transaction().spoil();
+            throw new RespError("ERR Command not allowed inside a transaction");
+        }
+    }
+
+    private static Job quit(Client client) {
+        client.quit();
+        return Job.answered(Reply.OK);
+    }
+
+    private static Job reset(Client client) {
+        client.reset();
+        return Job.answered(client.newReply().simple("RESET").bytes());
+    }
+
+    private static void ping(Client client, Request request, Reply reply) {
+        switch (request.size()) {
+            case 1 -> reply.simple("PONG");
+            case 2 -> reply.bulk(request.get(1));
+            default -> throw RespError.arity("ping");
+        }
+    }
+
+    private static void select(Client client, Request request, Reply reply) {
+        client.select(Databases.index(request.integer(1)));
+        reply.ok();
+    }
+
+    private static void time(Client client, Request request, Reply reply) {
+        Instant now = Instant.now();
+        reply.strings(
+                List.of(
+                        Long.toString(now.getEpochSecond()),
+                        Integer.toString(now.getNano() / 1_000)));
+    }
+}

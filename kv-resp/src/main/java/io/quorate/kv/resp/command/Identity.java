@@ -1,0 +1,101 @@
+package io.quorate.kv.resp.command;
+
+import io.netty.channel.Channel;
+import io.netty.handler.ssl.SslHandler;
+import io.quorate.kv.KvErrorCode;
+import io.quorate.kv.protocol.CertificateNames;
+import io.quorate.kv.protocol.KvCaller;
+import io.quorate.kv.protocol.KvFailure;
+import io.quorate.kv.protocol.KvNode;
+import io.quorate.kv.protocol.KvRole;
+import io.quorate.kv.protocol.KvToken;
+import io.quorate.kv.resp.wire.RespError;
+import io.quorate.kv.v1.ErrorDetail;
+import java.net.InetSocketAddress;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Who a client is, and what it may do. The node's answers are kept only for one run of requests, so
+ * a revoked token ends open connections' rights too.
+ */
+final class Identity {
+
+    private final KvNode node;
+    private final Channel channel;
+    private Optional<KvToken> token = Optional.empty();
+    private @Nullable KvCaller caller;
+    private @Nullable KvRole granted;
+
+    Identity(KvNode node, Channel channel) {
+        this.node = node;
+        this.channel = channel;
+    }
+
+    void recheck() {
+        granted = null;
+    }
+
+    boolean isKnown() {
+        return refusal(KvRole.READ, "reading").isEmpty();
+    }
+
+    void require(KvRole role, String command) {
+        Optional<KvFailure> refusal = refusal(role, command);
+        if (refusal.isPresent()) {
+            ErrorDetail why = refusal.get().detail();
+            throw new RespError(
+                    why.getCode().equals(KvErrorCode.UNAUTHENTICATED)
+                            ? "NOAUTH Authentication required."
+                            : "NOPERM " + why.getMessage());
+        }
+    }
+
+    private Optional<KvFailure> refusal(KvRole role, String command) {
+        if (granted != null && granted.includes(role)) {
+            return Optional.empty();
+        }
+        if (caller == null) {
+            caller = callerWith(token);
+        }
+        Optional<KvFailure> refusal = node.refusal(caller, role, command);
+        if (refusal.isEmpty()) {
+            granted = role;
+        }
+        return refusal;
+    }
+
+    /** Takes a token if the node knows it, and otherwise stays as it is. */
+    void authenticate(String secret) {
+        Optional<KvToken> shown = Optional.of(KvToken.shown(secret));
+        Optional<KvFailure> refusal = node.refusal(callerWith(shown), KvRole.READ, "auth");
+        if (refusal.isPresent()) {
+            throw new RespError(
+                    "WRONGPASS invalid username-password pair: " + refusal.get().getMessage());
+        }
+        use(shown);
+    }
+
+    boolean nodeHasUsers() {
+        KvCaller nobody = new KvCaller(Optional.empty(), Optional.empty(), Optional.empty(), false);
+        return node.refusal(nobody, KvRole.READ, "auth").isPresent();
+    }
+
+    void use(Optional<KvToken> newToken) {
+        token = newToken;
+        caller = null;
+        granted = null;
+    }
+
+    /** Called once a request has arrived, when the handshake of TLS is over. */
+    private KvCaller callerWith(Optional<KvToken> shown) {
+        SslHandler tls = channel.pipeline().get(SslHandler.class);
+        return new KvCaller(
+                channel.remoteAddress() instanceof InetSocketAddress from
+                        ? Optional.ofNullable(from.getAddress())
+                        : Optional.empty(),
+                CertificateNames.ofPeer(tls == null ? null : tls.engine().getSession()),
+                shown,
+                false);
+    }
+}

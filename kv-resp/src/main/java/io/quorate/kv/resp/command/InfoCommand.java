@@ -1,0 +1,146 @@
+package io.quorate.kv.resp.command;
+
+import io.quorate.api.Bytes;
+import io.quorate.kv.protocol.KvRole;
+import io.quorate.kv.resp.batch.Job;
+import io.quorate.kv.resp.program.Access;
+import io.quorate.kv.resp.wire.Request;
+import io.quorate.kv.resp.wire.Text;
+import io.quorate.kv.v1.StatusReply;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** INFO. Only the section Keyspace needs the program; without a majority it is left out. */
+final class InfoCommand implements ClientCommand.Queueable {
+
+    private static final Set<String> ALL_SECTIONS = Set.of("all", "default", "everything");
+
+    @Override
+    public String name() {
+        return "info";
+    }
+
+    @Override
+    public int arity() {
+        return -1;
+    }
+
+    @Override
+    public Optional<KvRole> role() {
+        return READER;
+    }
+
+    @Override
+    public Optional<Access> access() {
+        return Optional.of(Access.READ);
+    }
+
+    @Override
+    public Job start(Client client, Request request) {
+        if (!wants(request, "Keyspace") || !Topology.of(client).hasLeader()) {
+            return Job.answered(reply(client, request, sections(client)));
+        }
+        return Job.of(
+                        Access.READ,
+                        client.unitOf(request),
+                        result -> finish(client, request, result.replies().get(0)))
+                .ifRefused(error -> reply(client, request, sections(client)))
+                .asBarrier();
+    }
+
+    @Override
+    public Bytes finish(Client client, Request request, Bytes ofProgram) {
+        Map<String, String> sections = sections(client);
+        sections.put("Keyspace", Text.of(ofProgram));
+        return reply(client, request, sections);
+    }
+
+    private static Bytes reply(Client client, Request request, Map<String, String> sections) {
+        String text =
+                sections.entrySet().stream()
+                        .filter(section -> wants(request, section.getKey()))
+                        .map(section -> lines("# " + section.getKey()) + section.getValue())
+                        .collect(Collectors.joining("\r\n"));
+        return client.newReply().verbatim(text).bytes();
+    }
+
+    private static boolean wants(Request request, String section) {
+        return request.size() == 1
+                || request.from(1).stream()
+                        .map(Text::lowerCase)
+                        .anyMatch(
+                                word ->
+                                        ALL_SECTIONS.contains(word)
+                                                || word.equalsIgnoreCase(section));
+    }
+
+    private static Map<String, String> sections(Client client) {
+        Topology topology = Topology.of(client);
+        Map<String, String> sections = new LinkedHashMap<>();
+        sections.put("Server", server(client, topology));
+        sections.put(
+                "Clients",
+                lines(
+                        "connected_clients:" + client.server().clients().size(),
+                        "maxclients:" + client.server().clientsMax(),
+                        "blocked_clients:0"));
+        sections.put("Memory", memory(topology.status().getMemoryBytes()));
+        sections.put(
+                "Persistence", lines("loading:0", "aof_enabled:" + (topology.isDurable() ? 1 : 0)));
+        sections.put(
+                "Stats",
+                lines(
+                        "total_connections_received:" + client.server().admitted(),
+                        "total_commands_processed:" + client.server().node().calls().sum()));
+        sections.put(
+                "Replication",
+                lines(
+                        "role:master",
+                        "connected_slaves:" + topology.others().size(),
+                        "master_repl_offset:" + topology.status().getDecided()));
+        sections.put("Consensus", consensus(topology.status()));
+        sections.put("Cluster", lines("cluster_enabled:1"));
+        return sections;
+    }
+
+    private static String server(Client client, Topology topology) {
+        Duration uptime = Duration.ofMillis(topology.status().getUptimeMillis());
+        return lines(
+                "redis_version:" + Server.VERSION,
+                "redis_mode:standalone",
+                "server_name:quorate",
+                "quorate_version:" + topology.status().getVersion(),
+                "process_id:" + ProcessHandle.current().pid(),
+                "run_id:" + topology.self().id(),
+                "tcp_port:" + client.localAddress().port(),
+                "uptime_in_seconds:" + uptime.toSeconds(),
+                "uptime_in_days:" + uptime.toDays());
+    }
+
+    private static String memory(long bytes) {
+        return lines(
+                "used_memory:" + bytes,
+                "used_memory_human:" + (bytes >> 20) + "M",
+                "maxmemory:0",
+                "maxmemory_policy:noeviction");
+    }
+
+    private static String consensus(StatusReply status) {
+        return lines(
+                "node:" + status.getNode(),
+                "leader:" + status.getLeader(),
+                "engine:" + status.getEngine(),
+                "health:" + status.getHealth(),
+                "term:" + status.getEpoch(),
+                "committed:" + status.getDecided(),
+                "applied:" + status.getApplied());
+    }
+
+    static String lines(String... lines) {
+        return String.join("\r\n", lines) + "\r\n";
+    }
+}

@@ -1,0 +1,48 @@
+package io.quorate.kv.resp.command;
+
+import io.quorate.api.Bytes;
+import io.quorate.kv.protocol.KvRole;
+import io.quorate.kv.resp.batch.Job;
+import io.quorate.kv.resp.program.Access;
+import io.quorate.kv.resp.wire.Reply;
+import io.quorate.kv.resp.wire.Request;
+import io.quorate.kv.resp.wire.RespError;
+import java.util.Optional;
+
+/** A command that this node answers without the others. */
+record LocalCommand(String name, int arity, Optional<KvRole> role, Handler handler)
+        implements ClientCommand.Queueable {
+
+    interface Handler {
+        void run(Client client, Request request, Reply reply);
+    }
+
+    static LocalCommand local(String name, int arity, Handler handler) {
+        return new LocalCommand(name, arity, READER, handler);
+    }
+
+    static LocalCommand admin(String name, int arity, Handler handler) {
+        return new LocalCommand(name, arity, ADMIN, handler);
+    }
+
+    @Override
+    public Optional<Access> access() {
+        return Optional.empty();
+    }
+
+    @Override
+    public Job start(Client client, Request request) {
+        return Job.answered(finish(client, request, Bytes.EMPTY));
+    }
+
+    @Override
+    public Bytes finish(Client client, Request request, Bytes ofProgram) {
+        Reply reply = client.newReply();
+        try {
+            handler.run(client, request, reply);
+            return reply.bytes();
+        } catch (RespError e) {
+            return Reply.of(e);
+        }
+    }
+}

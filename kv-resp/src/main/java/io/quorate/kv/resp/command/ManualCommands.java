@@ -1,0 +1,189 @@
+package io.quorate.kv.resp.command;
+
+import static io.quorate.kv.resp.command.LocalCommand.local;
+
+import io.quorate.kv.resp.program.Access;
+import io.quorate.kv.resp.wire.Command;
+import io.quorate.kv.resp.wire.Reply;
+import io.quorate.kv.resp.wire.Request;
+import io.quorate.kv.resp.wire.RespError;
+import io.quorate.kv.resp.wire.Text;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** COMMAND, and the HELP of each command with subcommands. */
+final class ManualCommands {
+
+    /** Bounds the reply, which is far larger than the request. */
+    private static final int NAMES_MAX = 1_024;
+
+    private ManualCommands() {}
+
+    static List<ClientCommand> all() {
+        Stream<ClientCommand> help =
+                Stream.of("client", "cluster", "command", "config", "memory", "object", "sentinel")
+                        .map(container -> local(container + "|help", 2, ManualCommands::help));
+        return Stream.concat(
+                        help,
+                        Stream.of(
+                                local("command", -1, ManualCommands::info),
+                                local("command|info", -2, ManualCommands::info),
+                                local(
+                                        "command|docs",
+                                        -2,
+                                        (client, request, reply) ->
+                                                writeDocs(
+                                                        chosen(request).stream()
+                                                                .flatMap(Optional::stream)
+                                                                .toList(),
+                                                        reply)),
+                                local(
+                                        "command|count",
+                                        2,
+                                        (client, request, reply) ->
+                                                reply.integer(ManualEntry.topLevel().size())),
+                                local("command|list", -2, ManualCommands::list),
+                                local("command|getkeys", -3, ManualCommands::keys)))
+                .toList();
+    }
+
+    private static List<Optional<ManualEntry>> chosen(Request request) {
+        if (request.size() - 2 > NAMES_MAX) {
+            throw new RespError("ERR name at most " + NAMES_MAX + " commands, or none for all");
+        }
+        return request.size() <= 2
+                ? ManualEntry.topLevel().stream().map(Optional::of).toList()
+                : request.from(2).stream()
+                        .map(name -> Optional.ofNullable(ManualEntry.ALL.get(Text.lowerCase(name))))
+                        .toList();
+    }
+
+    private static void info(Client client, Request request, Reply reply) {
+        List<Optional<ManualEntry>> entries = chosen(request);
+        reply.array(entries.size());
+        entries.forEach(
+                entry -> entry.ifPresentOrElse(known -> writeInfo(known, reply), reply::nil));
+    }
+
+    private static void writeInfo(ManualEntry entry, Reply reply) {
+        ManualEntry.Keys keys = entry.keys();
+        List<String> flags = flags(entry);
+        reply.array(10).bulk(entry.name());
+        reply.integer(Commands.TABLE.named(entry.name()).map(Command::arity).orElse(-2));
+        reply.flags(flags).integer(keys.first()).integer(keys.last()).integer(keys.step());
+        reply.flags(categories(entry)).set(0).array(keys.first() == 0 ? 0 : 1);
+        if (keys.first() > 0) {
+            writeKeys(keys, flags.contains("write"), reply);
+        }
+        List<ManualEntry> subcommands = ManualEntry.subcommandsOf(entry.name());
+        reply.array(subcommands.size());
+        subcommands.forEach(subcommand -> writeInfo(subcommand, reply));
+    }
+
+    private static void writeKeys(ManualEntry.Keys keys, boolean writes, Reply reply) {
+        reply.map(3).bulk("flags").flags(List.of(writes ? "RW" : "RO"));
+        reply.bulk("begin_search").map(2).bulk("type").bulk("index");
+        reply.bulk("spec").map(1).bulk("index").integer(keys.first());
+        reply.bulk("find_keys").map(2).bulk("type").bulk("range").bulk("spec").map(3);
+        reply.bulk("lastkey").integer(keys.last() < 0 ? keys.last() : keys.last() - keys.first());
+        reply.bulk("keystep").integer(keys.step()).bulk("limit").integer(0);
+    }
+
+    private static List<String> flags(ManualEntry entry) {
+        ClientCommand command = Commands.TABLE.named(entry.name()).orElse(null);
+        if (command instanceof ClientCommand.Replicated data) {
+            return List.of(data.dataAccess() == Access.WRITE ? "write" : "readonly");
+        }
+        if (command == null || command.role().equals(ClientCommand.READER)) {
+            return List.of();
+        }
+        return List.of(command.role().isEmpty() ? "no_auth" : "admin");
+    }
+
+    private static List<String> categories(ManualEntry entry) {
+        return Stream.concat(flags(entry).stream(), Stream.of(entry.group()))
+                .map(
+                        word ->
+                                switch (word) {
+                                    case "readonly" -> "@read";
+                                    case "generic" -> "@keyspace";
+                                    case "transactions" -> "@transaction";
+                                    case "write", "admin", "string", "bitmap", "connection" ->
+                                            "@" + word;
+                                    default -> "";
+                                })
+                .filter(category -> !category.isEmpty())
+                .toList();
+    }
+
+    private static void writeDocs(List<ManualEntry> entries, Reply reply) {
+        reply.map(entries.size());
+        for (ManualEntry entry : entries) {
+            List<Argument> arguments = Argument.parse(entry.syntax());
+            List<ManualEntry> subcommands = ManualEntry.subcommandsOf(entry.name());
+            reply.bulk(entry.name())
+                    .map(3 + (arguments.isEmpty() ? 0 : 1) + (subcommands.isEmpty() ? 0 : 1));
+            reply.bulk("summary").bulk(entry.summary());
+            reply.bulk("since").bulk(entry.since());
+            reply.bulk("group").bulk(entry.group());
+            Argument.writeAll(arguments, reply);
+            if (!subcommands.isEmpty()) {
+                writeDocs(subcommands, reply.bulk("subcommands"));
+            }
+        }
+    }
+
+    private static void list(Client client, Request request, Reply reply) {
+        reply.strings(
+                ManualEntry.ALL.values().stream()
+                        .filter(filter(request))
+                        .map(ManualEntry::name)
+                        .toList());
+    }
+
+    private static Predicate<ManualEntry> filter(Request request) {
+        if (request.size() == 2) {
+            return entry -> true;
+        }
+        if (request.size() != 5 || !request.word(2).equals("filterby")) {
+            throw RespError.syntax();
+        }
+        String category = "@" + request.word(4);
+        return switch (request.word(3)) {
+            case "module" -> entry -> false;
+            case "aclcat" -> entry -> categories(entry).contains(category);
+            case "pattern" -> entry -> ConfigCommands.matching(request, 4).test(entry.name());
+            default -> throw RespError.syntax();
+        };
+    }
+
+    private static void keys(Client client, Request request, Reply reply) {
+        Request inner = new Request(request.from(2));
+        ManualEntry.Keys keys =
+                Objects.requireNonNull(ManualEntry.ALL.get(Commands.TABLE.of(inner).name())).keys();
+        if (keys.first() == 0) {
+            throw new RespError("ERR The command has no key arguments");
+        }
+        int last = keys.last() < 0 ? inner.size() - 1 : keys.last();
+        reply.strings(
+                IntStream.iterate(keys.first(), i -> i <= last, i -> i + keys.step())
+                        .mapToObj(inner::text)
+                        .toList());
+    }
+
+    private static void help(Client client, Request request, Reply reply) {
+        List<ManualEntry> subcommands = ManualEntry.subcommandsOf(request.word(0));
+        reply.array(2 * subcommands.size());
+        for (ManualEntry entry : subcommands) {
+            String name = entry.name().replace('|', ' ').toUpperCase(Locale.ROOT);
+            reply.simple(
+                    (name + " " + entry.syntax().replaceAll("[@#]", "").replace('=', ' ')).strip());
+            reply.simple("    " + entry.summary());
+        }
+    }
+}

@@ -1,0 +1,74 @@
+package io.quorate.kv.resp.command;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The documentation of a command, from {@code commands.txt}. */
+record ManualEntry(
+        String name, String group, String since, Keys keys, String syntax, String summary) {
+
+    /**
+     * Where the keys are in a request; all 0 if it has none. The last one may be -1 for the end.
+     */
+    record Keys(int first, int last, int step) {
+
+        static Keys parse(String text) {
+            int[] numbers =
+                    Stream.of((text.isEmpty() ? "0 0 0" : text).split(" ", -1))
+                            .mapToInt(Integer::parseInt)
+                            .toArray();
+            return new Keys(numbers[0], numbers[1], numbers[2]);
+        }
+    }
+
+    /** By name, in the order of the alphabet. */
+    static final Map<String, ManualEntry> ALL = load();
+
+    private static Map<String, ManualEntry> load() {
+        Map<String, ManualEntry> entries = new TreeMap<>();
+        String group = "";
+        for (String line : text().lines().toList()) {
+            if (line.startsWith("[")) {
+                group = line.substring(1, line.length() - 1);
+            } else if (!line.isEmpty() && !line.startsWith("#")) {
+                String[] fields = line.split("; *", -1);
+                entries.put(
+                        fields[0],
+                        new ManualEntry(
+                                fields[0],
+                                group,
+                                fields[1],
+                                Keys.parse(fields[2]),
+                                fields[3],
+                                fields[4]));
+            }
+        }
+        return Collections.unmodifiableMap(entries);
+    }
+
+    private static String text() {
+        try (InputStream in = ManualEntry.class.getResourceAsStream("commands.txt")) {
+            return new String(Objects.requireNonNull(in).readAllBytes(), UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    static List<ManualEntry> topLevel() {
+        return ALL.values().stream().filter(entry -> !entry.name.contains("|")).toList();
+    }
+
+    static List<ManualEntry> subcommandsOf(String container) {
+        String prefix = container + "|";
+        return ALL.values().stream().filter(entry -> entry.name.startsWith(prefix)).toList();
+    }
+}

@@ -1,0 +1,99 @@
+package io.quorate.kv.resp.command;
+
+import static io.quorate.kv.resp.command.LocalCommand.local;
+
+import io.quorate.kv.resp.wire.Reply;
+import io.quorate.kv.resp.wire.Request;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * What sentinel clients ask. Each node is a sentinel too, and any name of a service means this
+ * cluster.
+ */
+final class SentinelCommands {
+
+    /** Listed next to the cluster's name, for clients that search the list for theirs. */
+    private static final String USUAL_NAME = "mymaster";
+
+    private SentinelCommands() {}
+
+    static List<ClientCommand> all() {
+        return List.of(
+                local("role", 1, SentinelCommands::role),
+                local("sentinel|get-master-addr-by-name", 3, SentinelCommands::address),
+                local(
+                        "sentinel|master",
+                        3,
+                        (client, request, reply) ->
+                                reply.strings(primary(Topology.of(client), request.text(2)))),
+                local("sentinel|masters", 2, SentinelCommands::primaries),
+                local("sentinel|replicas", 3, SentinelCommands::replicas),
+                local("sentinel|slaves", 3, SentinelCommands::replicas),
+                local("sentinel|sentinels", 3, SentinelCommands::sentinels));
+    }
+
+    /** Clients refuse to write to any other role, and every node takes writes. */
+    private static void role(Client client, Request request, Reply reply) {
+        Topology topology = Topology.of(client);
+        long position = topology.status().getDecided();
+        reply.array(3).bulk("master").integer(position).array(topology.others().size());
+        for (Topology.Node node : topology.others()) {
+            reply.strings(
+                    List.of(node.host(), Integer.toString(node.port()), Long.toString(position)));
+        }
+    }
+
+    private static void address(Client client, Request request, Reply reply) {
+        Topology.Node primary = Topology.of(client).primary();
+        reply.strings(List.of(primary.host(), Integer.toString(primary.port())));
+    }
+
+    private static void primaries(Client client, Request request, Reply reply) {
+        Topology topology = Topology.of(client);
+        List<String> names =
+                Stream.of(topology.status().getCluster(), USUAL_NAME).distinct().toList();
+        reply.array(names.size());
+        names.forEach(name -> reply.strings(primary(topology, name)));
+    }
+
+    private static Map<String, String> primary(Topology topology, String name) {
+        Map<String, String> fields = fields(topology.primary(), "master");
+        fields.put("name", name);
+        fields.put("config-epoch", Long.toString(topology.status().getEpoch()));
+        fields.put("num-slaves", Integer.toString(topology.replicas().size()));
+        fields.put("num-other-sentinels", Integer.toString(topology.others().size()));
+        fields.put("quorum", Integer.toString(topology.majority()));
+        return fields;
+    }
+
+    private static void replicas(Client client, Request request, Reply reply) {
+        Topology topology = Topology.of(client);
+        reply.array(topology.replicas().size());
+        for (Topology.Node node : topology.replicas()) {
+            Map<String, String> fields = fields(node, "slave");
+            fields.put("master-link-status", topology.hasLeader() ? "ok" : "err");
+            fields.put("master-host", topology.primary().host());
+            fields.put("master-port", Integer.toString(topology.primary().port()));
+            reply.strings(fields);
+        }
+    }
+
+    private static void sentinels(Client client, Request request, Reply reply) {
+        List<Topology.Node> others = Topology.of(client).others();
+        reply.array(others.size());
+        others.forEach(node -> reply.strings(fields(node, "sentinel")));
+    }
+
+    private static Map<String, String> fields(Topology.Node node, String flags) {
+        Map<String, String> fields = new LinkedHashMap<>();
+        fields.put("name", node.host() + ":" + node.port());
+        fields.put("ip", node.host());
+        fields.put("port", Integer.toString(node.port()));
+        fields.put("runid", node.id());
+        fields.put("flags", flags);
+        return fields;
+    }
+}

@@ -1,0 +1,135 @@
+package io.quorate.kv.resp.command;
+
+import io.quorate.api.Bytes;
+import io.quorate.kv.resp.batch.Job;
+import io.quorate.kv.resp.program.Unit;
+import io.quorate.kv.resp.wire.Reply;
+import io.quorate.kv.resp.wire.Request;
+import io.quorate.kv.resp.wire.RespError;
+import io.quorate.kv.resp.wire.Text;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The watched keys of a connection, and the commands that it has queued since MULTI. Together they
+ * must fit into one command of the log.
+ */
+final class Transaction {
+
+    private static final Bytes QUEUED = Text.bytes("+QUEUED\r\n");
+
+    /** The approximate size of the objects around one string. */
+    private static final int OBJECT_BYTES = 64;
+
+    record Queued(ClientCommand.Queueable command, Request request) {}
+
+    private record Key(int database, Bytes key) {}
+
+    private final int bytesMax;
+    private final Map<Key, Unit.Watch> watches = new LinkedHashMap<>();
+    private final List<Queued> queue = new ArrayList<>();
+    private volatile int length = -1;
+    private long bytes;
+    private long strings;
+    private boolean spoiled;
+    private boolean missesWatch;
+
+    Transaction(int bytesMax) {
+        this.bytesMax = bytesMax;
+    }
+
+    boolean isOpen() {
+        return length >= 0;
+    }
+
+    /** The number of queued commands; -1 before MULTI. Any thread may ask. */
+    int length() {
+        return length;
+    }
+
+    long heldBytes() {
+        return bytes + OBJECT_BYTES * strings;
+    }
+
+    void open() {
+        length = 0;
+    }
+
+    Job queue(ClientCommand.Queueable command, Request request) {
+        if (!reserve(new Unit.Step(0, request).bytes(), request.size())) {
+            spoil();
+            throw tooLarge();
+        }
+        queue.add(new Queued(command, request));
+        length = queue.size();
+        return Job.answered(QUEUED);
+    }
+
+    /**
+     * Notes the program's stamps for some keys, and returns the reply. A key keeps its first stamp.
+     */
+    Bytes watch(int database, List<Bytes> keys, Bytes stamps) {
+        int size = Unit.Watch.STAMP_BYTES;
+        for (int i = 0; i < keys.size(); i++) {
+            // A slice would keep the reply of the whole batch in memory.
+            Bytes stamp = Bytes.wrap(stamps.slice(i * size, (i + 1) * size).toByteArray());
+            Unit.Watch watch = new Unit.Watch(database, keys.get(i), stamp);
+            Key key = new Key(database, watch.key());
+            if (!watches.containsKey(key) && !reserve(watch.bytes(), 2)) {
+                return watchFailed(tooLarge());
+            }
+            watches.putIfAbsent(key, watch);
+        }
+        return Reply.OK;
+    }
+
+    /** A client may have sent EXEC already, which must not run unguarded. */
+    Bytes watchFailed(RespError error) {
+        missesWatch = true;
+        return Reply.of(error);
+    }
+
+    private boolean reserve(int moreBytes, int moreStrings) {
+        if (bytes + moreBytes > bytesMax) {
+            return false;
+        }
+        bytes += moreBytes;
+        strings += moreStrings;
+        return true;
+    }
+
+    private RespError tooLarge() {
+        return RespError.tooLarge("transaction", bytesMax, "consensus.command_bytes_max");
+    }
+
+    void spoil() {
+        spoiled = isOpen();
+    }
+
+    /** Ends the transaction with EXEC. */
+    Job execute(Client client) {
+        try {
+            if (spoiled) {
+                throw new RespError("EXECABORT Transaction discarded because of previous errors.");
+            }
+            return missesWatch
+                    ? Job.answered(client.newReply().nilArray().bytes())
+                    : new Execution(client, client.isResp3(), List.copyOf(queue))
+                            .job(List.copyOf(watches.values()));
+        } finally {
+            clear();
+        }
+    }
+
+    void clear() {
+        watches.clear();
+        queue.clear();
+        length = -1;
+        bytes = 0;
+        strings = 0;
+        spoiled = false;
+        missesWatch = false;
+    }
+}

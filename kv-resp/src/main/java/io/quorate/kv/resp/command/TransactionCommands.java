@@ -1,0 +1,73 @@
+package io.quorate.kv.resp.command;
+
+import static io.quorate.kv.resp.command.ClientCommand.READER;
+import static io.quorate.kv.resp.command.LocalCommand.local;
+
+import io.quorate.kv.resp.batch.Job;
+import io.quorate.kv.resp.command.ClientCommand.Control;
+import io.quorate.kv.resp.program.Access;
+import io.quorate.kv.resp.wire.Reply;
+import io.quorate.kv.resp.wire.Request;
+import io.quorate.kv.resp.wire.RespError;
+import java.util.List;
+
+/** MULTI, EXEC and WATCH. */
+final class TransactionCommands {
+
+    private TransactionCommands() {}
+
+    static List<ClientCommand> all() {
+        return List.of(
+                new Control("multi", 1, READER, (client, request) -> multi(client)),
+                new Control(
+                        "exec",
+                        1,
+                        READER,
+                        (client, request) -> opened(client, "EXEC").execute(client)),
+                new Control("discard", 1, READER, (client, request) -> discard(client)),
+                new Control("watch", -2, READER, TransactionCommands::watch),
+                local("unwatch", 1, TransactionCommands::unwatch));
+    }
+
+    private static Job multi(Client client) {
+        if (client.transaction().isOpen()) {
+            throw new RespError("ERR MULTI calls can not be nested");
+        }
+        client.transaction().open();
+        return Job.answered(Reply.OK);
+    }
+
+    private static Job discard(Client client) {
+        opened(client, "DISCARD").clear();
+        return Job.answered(Reply.OK);
+    }
+
+    private static Transaction opened(Client client, String command) {
+        if (!client.transaction().isOpen()) {
+            throw new RespError("ERR " + command + " without MULTI");
+        }
+        return client.transaction();
+    }
+
+    private static Job watch(Client client, Request request) {
+        Transaction transaction = client.transaction();
+        if (transaction.isOpen()) {
+            throw new RespError("ERR WATCH inside MULTI is not allowed");
+        }
+        return Job.of(
+                        Access.WATCH,
+                        client.unitOf(request),
+                        result ->
+                                transaction.watch(
+                                        client.database(),
+                                        request.from(1),
+                                        result.replies().get(0)))
+                .ifRefused(transaction::watchFailed)
+                .asBarrier();
+    }
+
+    private static void unwatch(Client client, Request request, Reply reply) {
+        client.transaction().clear();
+        reply.ok();
+    }
+}

@@ -1,0 +1,63 @@
+package io.quorate.kv.resp.program;
+
+import io.quorate.kv.KvError;
+import io.quorate.kv.KvException;
+import io.quorate.kv.program.ProgramContext;
+
+/**
+ * Bounds the time and the memory of one run. Work is counted in steps, each about the cost of
+ * handling one byte, so all replicas stop at the same point.
+ */
+final class Budget {
+
+    /** The cost of reaching a stored key. */
+    static final int KEY_STEPS = 128;
+
+    private static final long STEPS_MAX = 1L << 29;
+    private static final long BATCH_STEPS = 1L << 24;
+    private static final long BATCH_REPLY_BYTES = 1L << 20;
+
+    private long steps;
+    private long replyBytes;
+    private long changes;
+
+    boolean hasRoomForUnit() {
+        return steps < BATCH_STEPS && replyBytes < BATCH_REPLY_BYTES;
+    }
+
+    void spend(long more) {
+        steps += more;
+        if (steps > STEPS_MAX) {
+            throw new KvException(
+                    new KvError.Invalid(
+                            "the command needs too much work at once; split it, or use SCAN instead"
+                                + " of KEYS"));
+        }
+    }
+
+    void changed(long valueBytes) {
+        changes++;
+        spend(KEY_STEPS + valueBytes);
+    }
+
+    /** A scan opens an iterator, and merges the changes of this run into it. */
+    void beginScan() {
+        spend(KEY_STEPS * (32 + changes));
+    }
+
+    void replied(long bytes) {
+        requireReplyRoom(bytes);
+        replyBytes += bytes;
+    }
+
+    /** Checks a reply while it grows. */
+    void requireReplyRoom(long bytes) {
+        if (replyBytes + bytes > ProgramContext.REPLY_BYTES_MAX) {
+            throw new KvException(
+                    new KvError.Invalid(
+                            "the reply exceeds "
+                                    + ProgramContext.REPLY_BYTES_MAX
+                                    + " bytes; ask for less at once"));
+        }
+    }
+}

@@ -1,0 +1,184 @@
+package io.quorate.kv.resp.program;
+
+import io.quorate.api.Bytes;
+import io.quorate.kv.KvLimits;
+import io.quorate.kv.program.Keyspace;
+import io.quorate.kv.program.ProgramTable;
+import io.quorate.kv.resp.wire.RespError;
+import java.nio.ByteBuffer;
+import java.util.Objects;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The keys of one database during one run.
+ *
+ * <p>WATCH must notice a key that came and went. So a key that is deleted or gets a deadline leaves
+ * its version in a removal mark. Keys share 65,536 marks by hash, which therefore need no sweeping.
+ */
+final class Database {
+
+    private final Databases all;
+    private final int index;
+    private final int tableNumber;
+    private final ProgramTable table;
+
+    /** The version of the last flush or swap. */
+    private final long generation;
+
+    Database(Databases all, int index, int tableNumber, long generation) {
+        this.all = all;
+        this.index = index;
+        this.tableNumber = tableNumber;
+        this.table = all.context().table("db" + tableNumber);
+        this.generation = generation;
+    }
+
+    Databases all() {
+        return all;
+    }
+
+    Budget budget() {
+        return all.budget();
+    }
+
+    int index() {
+        return index;
+    }
+
+    int tableNumber() {
+        return tableNumber;
+    }
+
+    long nowMillis() {
+        return all.context().timeMillis();
+    }
+
+    long size() {
+        budget().spend(Budget.KEY_STEPS);
+        return table.size();
+    }
+
+    long sizeWithDeadline() {
+        return table.sizeWithDeadline();
+    }
+
+    @Nullable Entry get(Bytes key) {
+        Entry entry = table.get(Entry.place(key)).map(Entry::new).orElse(null);
+        budget().spend(Budget.KEY_STEPS + (entry == null ? 0L : entry.storedBytes() / 4));
+        return entry;
+    }
+
+    boolean has(Bytes key) {
+        return get(key) != null;
+    }
+
+    @Nullable Bytes value(Bytes key) {
+        Entry entry = get(key);
+        return entry == null ? null : entry.value();
+    }
+
+    Bytes valueOrEmpty(Bytes key) {
+        return Objects.requireNonNullElse(value(key), Bytes.EMPTY);
+    }
+
+    /** Sets a key and its deadline. One that is reached already removes the key. */
+    void put(Bytes key, Bytes value, long deadline) {
+        store(key, value, deadline);
+        if (deadline != Keyspace.NEVER) {
+            markRemoval(key);
+        }
+    }
+
+    /** Sets a key, and keeps its deadline. */
+    void update(Bytes key, Bytes value) {
+        Entry old = get(key);
+        store(key, value, old == null ? Keyspace.NEVER : old.deadline());
+    }
+
+    private void store(Bytes key, Bytes value, long deadline) {
+        requireRoom(key, value.size());
+        budget().changed(value.size());
+        table.put(Entry.place(key), Entry.encode(all.context().version(), value), deadline);
+    }
+
+    /** Removes a key, and returns whether it existed. */
+    boolean delete(Bytes key) {
+        boolean existed = has(key);
+        if (existed) {
+            budget().changed(0);
+            table.delete(Entry.place(key));
+            markRemoval(key);
+        }
+        return existed;
+    }
+
+    void clear() {
+        table.clear();
+    }
+
+    /** Checks the limits of a key and its value. */
+    void requireRoom(Bytes key, long valueBytes) {
+        KvLimits limits = all.context().limits();
+        if (key.size() > limits.keyBytesMax()) {
+            throw RespError.tooLarge("key", limits.keyBytesMax(), "kv.key_bytes_max");
+        }
+        if (valueBytes > limits.valueBytesMax()) {
+            throw RespError.tooLarge("string", limits.valueBytesMax(), "kv.value_bytes_max");
+        }
+    }
+
+    /** A copy of a key's value to change, padded with zeros to at least a size. */
+    byte[] padded(Bytes key, Bytes value, long size) {
+        requireRoom(key, size);
+        byte[] copy = new byte[(int) Math.max(size, value.size())];
+        value.copyTo(copy, 0);
+        return copy;
+    }
+
+    /** Visits the keys from a hash on, while the visitor returns true. */
+    void scan(long firstHash, Predicate<Entry> visitor) {
+        budget().beginScan();
+        table.scan(
+                Entry.place(firstHash, Bytes.EMPTY),
+                item -> {
+                    budget().spend(
+                                    Budget.KEY_STEPS
+                                            + item.key().size()
+                                            + item.value().size() / 16L);
+                    return visitor.test(new Entry(item));
+                });
+    }
+
+    /** Bytes that differ in every later version that has written or lost the key. */
+    Bytes stamp(Bytes key) {
+        Entry entry = get(key);
+        long state =
+                entry != null
+                        ? entry.version()
+                        : -all.meta()
+                                .get(mark(key))
+                                .map(item -> item.value().asByteBuffer().getLong())
+                                .orElse(0L);
+        return Bytes.wrap(
+                ByteBuffer.allocate(Unit.Watch.STAMP_BYTES)
+                        .putLong(generation)
+                        .putLong(state)
+                        .array());
+    }
+
+    private void markRemoval(Bytes key) {
+        all.meta()
+                .put(
+                        mark(key),
+                        Bytes.wrap(
+                                ByteBuffer.allocate(Long.BYTES)
+                                        .putLong(all.context().version())
+                                        .array()));
+    }
+
+    private Bytes mark(Bytes key) {
+        long hash = Entry.hashOf(key) + index;
+        return Bytes.wrap(new byte[] {'r', (byte) (hash >>> Byte.SIZE), (byte) hash});
+    }
+}

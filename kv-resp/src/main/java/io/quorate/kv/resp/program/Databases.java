@@ -1,0 +1,96 @@
+package io.quorate.kv.resp.program;
+
+import io.quorate.api.Bytes;
+import io.quorate.kv.program.ProgramContext;
+import io.quorate.kv.program.ProgramTable;
+import io.quorate.kv.resp.wire.RespError;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The numbered databases during one run.
+ *
+ * <p>The table {@code meta} has a record {@code d number} for each database that was flushed or
+ * swapped: the number of its table, and the version of that change. It also has the removal marks
+ * of {@link Database}.
+ */
+public final class Databases {
+
+    public static final int COUNT = 16;
+
+    private final ProgramContext context;
+    private final Budget budget;
+    private final ProgramTable meta;
+    private final @Nullable Database[] opened = new Database[COUNT];
+
+    Databases(ProgramContext context, Budget budget) {
+        this.context = context;
+        this.budget = budget;
+        this.meta = context.table("meta");
+    }
+
+    /** Checks the number of a database that a client has named. */
+    public static int index(long number) {
+        if (number < 0 || number >= COUNT) {
+            throw new RespError("ERR DB index is out of range");
+        }
+        return (int) number;
+    }
+
+    ProgramContext context() {
+        return context;
+    }
+
+    Budget budget() {
+        return budget;
+    }
+
+    ProgramTable meta() {
+        return meta;
+    }
+
+    Database get(int index) {
+        Database database = opened[index];
+        if (database == null) {
+            database =
+                    meta.get(place(index))
+                            .map(item -> item.value().asByteBuffer())
+                            .map(in -> new Database(this, index, in.get(), in.getLong()))
+                            .orElseGet(() -> new Database(this, index, index, 0));
+            opened[index] = database;
+        }
+        return database;
+    }
+
+    void flush(int index) {
+        Database database = get(index);
+        if (database.size() > 0) {
+            database.clear();
+            assign(index, database.tableNumber());
+        }
+    }
+
+    void swap(int first, int second) {
+        Database one = get(first);
+        Database other = get(second);
+        if (first != second && one.size() + other.size() > 0) {
+            assign(first, other.tableNumber());
+            assign(second, one.tableNumber());
+        }
+    }
+
+    private void assign(int index, int table) {
+        meta.put(
+                place(index),
+                Bytes.wrap(
+                        ByteBuffer.allocate(1 + Long.BYTES)
+                                .put((byte) table)
+                                .putLong(context.version())
+                                .array()));
+        opened[index] = null;
+    }
+
+    private static Bytes place(int index) {
+        return Bytes.wrap(new byte[] {'d', (byte) index});
+    }
+}

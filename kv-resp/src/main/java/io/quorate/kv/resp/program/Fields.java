@@ -1,0 +1,71 @@
+package io.quorate.kv.resp.program;
+
+import io.quorate.api.Bytes;
+import io.quorate.kv.KvError;
+import io.quorate.kv.KvException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Reads the fields of the program's arguments and reply. Anybody can call the program, so each is
+ * checked.
+ */
+final class Fields {
+
+    private final Bytes bytes;
+    private int at;
+
+    Fields(Bytes bytes) {
+        this.bytes = bytes;
+    }
+
+    static void put(ByteBuffer out, Bytes string) {
+        string.copyTo(out.putInt(string.size()));
+    }
+
+    static void require(boolean wellFormed) {
+        if (!wellFormed) {
+            throw new KvException(
+                    new KvError.Invalid(
+                            "program 'resp' takes only batches of its front end; connect with a"
+                                + " RESP client"));
+        }
+    }
+
+    boolean hasMore() {
+        return at < bytes.size();
+    }
+
+    /** One byte within inclusive bounds. */
+    int small(int min, int max) {
+        require(hasMore() && bytes.get(at) >= min && bytes.get(at) <= max);
+        return bytes.get(at++);
+    }
+
+    /** The number of items that follow, each of at least one byte. */
+    int count() {
+        require(bytes.size() - at >= Integer.BYTES);
+        int count = 0;
+        for (int i = 0; i < Integer.BYTES; i++) {
+            count = count << 8 | Byte.toUnsignedInt(bytes.get(at++));
+        }
+        require(count >= 0 && count <= bytes.size() - at);
+        return count;
+    }
+
+    Bytes string() {
+        int size = count();
+        at += size;
+        return bytes.slice(at - size, at);
+    }
+
+    List<Bytes> strings() {
+        int count = count();
+        List<Bytes> strings = new ArrayList<>(count);
+        while (strings.size() < count) {
+            strings.add(string());
+        }
+        return strings;
+    }
+}

@@ -1,0 +1,71 @@
+package io.quorate.kv.resp.program;
+
+import io.quorate.api.Bytes;
+import io.quorate.kv.resp.wire.Request;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Commands that run together, unless a watched key has changed: one command, or a transaction. It
+ * is one argument of the program.
+ */
+public record Unit(boolean resp3, List<Watch> watches, List<Step> steps) {
+
+    /** A key, with what WATCH has returned for it. */
+    public record Watch(int database, Bytes key, Bytes stamp) {
+
+        public static final int STAMP_BYTES = 2 * Long.BYTES;
+
+        public int bytes() {
+            return 1 + 2 * Integer.BYTES + key.size() + stamp.size();
+        }
+    }
+
+    /** A command, with the database that was selected for it. */
+    public record Step(int database, Request request) {
+
+        public int bytes() {
+            return 1 + Integer.BYTES + request.bytes();
+        }
+    }
+
+    public byte[] encode() {
+        int size = 1 + 2 * Integer.BYTES;
+        for (Watch watch : watches) {
+            size += watch.bytes();
+        }
+        for (Step step : steps) {
+            size += step.bytes();
+        }
+        byte[] encoded = new byte[size];
+        ByteBuffer out =
+                ByteBuffer.wrap(encoded).put((byte) (resp3 ? 3 : 2)).putInt(watches.size());
+        for (Watch watch : watches) {
+            out.put((byte) watch.database());
+            Fields.put(out, watch.key());
+            Fields.put(out, watch.stamp());
+        }
+        out.putInt(steps.size());
+        for (Step step : steps) {
+            out.put((byte) step.database()).putInt(step.request().size());
+            step.request().parts().forEach(part -> Fields.put(out, part));
+        }
+        return encoded;
+    }
+
+    static Unit decode(Bytes encoded) {
+        Fields in = new Fields(encoded);
+        boolean resp3 = in.small(2, 3) == 3;
+        List<Watch> watches = new ArrayList<>();
+        for (int left = in.count(); left > 0; left--) {
+            watches.add(new Watch(in.small(0, Databases.COUNT - 1), in.string(), in.string()));
+        }
+        List<Step> steps = new ArrayList<>(1);
+        for (int left = in.count(); left > 0; left--) {
+            steps.add(new Step(in.small(0, Databases.COUNT - 1), new Request(in.strings())));
+        }
+        Fields.require(!in.hasMore());
+        return new Unit(resp3, watches, steps);
+    }
+}

@@ -1,0 +1,74 @@
+package io.quorate.kv.resp.wire;
+
+import io.quorate.api.Bytes;
+import java.util.List;
+import java.util.OptionalLong;
+
+/**
+ * A command as a client sent it: its name at index 0, then its arguments. An argument that is
+ * missing or malformed throws a {@link RespError}.
+ */
+public record Request(List<Bytes> parts) {
+
+    private static final int QUOTED_BYTES_MAX = 128;
+
+    public int size() {
+        return parts.size();
+    }
+
+    public Bytes get(int index) {
+        if (index >= parts.size()) {
+            throw RespError.syntax();
+        }
+        return parts.get(index);
+    }
+
+    public List<Bytes> from(int index) {
+        return parts.subList(index, parts.size());
+    }
+
+    public String text(int index) {
+        return Text.of(get(index));
+    }
+
+    /** A name or an option, in lower case. */
+    public String word(int index) {
+        return Text.lowerCase(get(index));
+    }
+
+    /** The beginning of a part, for an error. */
+    public String excerpt(int index) {
+        return Text.of(get(index).slice(0, Math.min(get(index).size(), QUOTED_BYTES_MAX)));
+    }
+
+    public long integer(int index) {
+        return Text.requireInteger(get(index));
+    }
+
+    /** An integer within inclusive bounds; anything else throws {@code error}. */
+    public long integer(int index, long min, long max, String error) {
+        OptionalLong value = Text.integer(get(index));
+        if (value.isEmpty() || value.getAsLong() < min || value.getAsLong() > max) {
+            throw new RespError(error);
+        }
+        return value.getAsLong();
+    }
+
+    /** The size of the parts, each with its length. */
+    public int bytes() {
+        int bytes = 0;
+        for (Bytes part : parts) {
+            bytes += Integer.BYTES + part.size();
+        }
+        return bytes;
+    }
+
+    RespError unknown() {
+        StringBuilder arguments = new StringBuilder();
+        for (int i = 1; i < size() && arguments.length() < QUOTED_BYTES_MAX; i++) {
+            arguments.append('\'').append(excerpt(i)).append("' ");
+        }
+        return new RespError(
+                "ERR unknown command '" + excerpt(0) + "', with args beginning with: " + arguments);
+    }
+}

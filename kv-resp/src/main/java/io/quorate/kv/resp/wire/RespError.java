@@ -1,0 +1,30 @@
+package io.quorate.kv.resp.wire;
+
+/** An error reply. Its message begins with the code that clients look for, such as {@code ERR}. */
+public final class RespError extends RuntimeException {
+
+    private static final long serialVersionUID = 1L;
+
+    public RespError(String message) {
+        super(message, null, false, false);
+    }
+
+    public static RespError syntax() {
+        return new RespError("ERR syntax error");
+    }
+
+    public static RespError arity(String command) {
+        return new RespError("ERR wrong number of arguments for '" + command + "' command");
+    }
+
+    /** A size is above the limit that a setting of the server gives. */
+    public static RespError tooLarge(String what, long bytesMax, String setting) {
+        return new RespError(
+                "ERR "
+                        + what
+                        + " exceeds maximum allowed size of "
+                        + bytesMax
+                        + " bytes; raise "
+                        + setting);
+    }
+}

@@ -1,0 +1,19 @@
+/** Serves clients of the Redis protocol: a front end, and the program that runs its commands. */
+module io.quorate.kv.resp {
+    requires transitive io.quorate.kv.protocol;
+    requires io.netty.buffer;
+    requires io.netty.codec;
+    requires io.netty.common;
+    requires io.netty.handler;
+    requires io.netty.transport;
+    requires io.netty.transport.classes.epoll;
+    requires org.slf4j;
+    requires static transitive org.jspecify;
+
+    exports io.quorate.kv.resp;
+
+    provides io.quorate.kv.protocol.KvFrontEndProvider with
+            io.quorate.kv.resp.RespFrontEndProvider;
+    provides io.quorate.kv.program.KvProgram with
+            io.quorate.kv.resp.program.RespProgram;
+}
