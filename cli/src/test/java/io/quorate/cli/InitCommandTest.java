@@ -31,11 +31,13 @@ class InitCommandTest {
     }
 
     @Test
-    void thriftIsServedOnRequest() throws IOException {
+    void furtherProtocolsAreServedOnRequest() throws IOException {
         Path folder = directory.resolve("both");
-        Cli init = Cli.run("init", folder.toString(), "--thrift-port", "9090");
+        Cli init =
+                Cli.run("init", folder.toString(), "--thrift-port", "9090", "--resp-port", "6379");
         assertThat(init.exit()).as(init.err()).isZero();
         assertThat(Files.readString(folder.resolve("quorate.toml")))
+                .contains("resp_address = \"localhost:6381\"")
                 .contains("thrift_address = \"localhost:9090\"")
                 .contains("thrift_address = \"localhost:9092\"");
     }

@@ -96,7 +96,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Pipeline.
         if (!countMemory() && client.isEvictable()) {
             LOG.warn(
                     "closes the RESP connection of {}: all connections hold more than {} bytes;"
-                        + " send less at once, and read the replies",
+                            + " send less at once, and read the replies",
                     channel.remoteAddress(),
                     buffers.totalBytesMax());
             close();
@@ -135,6 +135,9 @@ final class Connection extends ChannelInboundHandlerAdapter implements Pipeline.
     private void sent(int size) {
         boolean waited = isBackedUp();
         unreadBytes -= size;
+        if (waited || ended) {
+            client.markActive();
+        }
         if (heldBytes() < countedBytes) {
             countMemory();
         }

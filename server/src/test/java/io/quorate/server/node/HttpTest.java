@@ -47,6 +47,15 @@ class HttpTest {
             assertThat(metric(metrics, "quorate_decided_position")).isEqualTo(told.getDecided());
             assertThat(metric(metrics, "quorate_applied_position")).isEqualTo(told.getApplied());
             assertThat(metric(metrics, "quorate_leading")).isEqualTo(1);
+            assertThat(metric(metrics, "quorate_frontend_calls_total{protocol=\"grpc\"}"))
+                    .isGreaterThanOrEqualTo(20);
+            assertThat(metric(metrics, "quorate_frontend_connections{protocol=\"grpc\"}"))
+                    .isPositive();
+            assertThat(metric(metrics, "quorate_frontend_connections{protocol=\"thrift\"}"))
+                    .isZero();
+            assertThat(status.get("frontEnds"))
+                    .asString()
+                    .contains(nodes.address(leader, "thrift"));
             assertThat(metric(metrics, "quorate_leader")).isEqualTo(leader);
             assertThat(
                             metric(

@@ -116,8 +116,11 @@ final class Retry<A> {
             attemptAfter(PAUSE_MILLIS);
         } else if (!isInDoubt()) {
             fail(why.toBuilder());
+        } else if (!anyUnknown) {
+            // The open attempts decide; further ones would keep the doubt alive.
+            attemptAfter(
+                    TimeUnit.NANOSECONDS.toMillis(deadlineNanos - loop.ticker().nanoTime()) + 1);
         }
-        // Otherwise an open attempt, or the next one, may still bring the outcome.
     }
 
     private boolean isInDoubt() {

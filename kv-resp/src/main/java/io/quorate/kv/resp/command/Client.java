@@ -46,6 +46,10 @@ public final class Client {
     /** Begins a run of requests that have arrived together. */
     public void beginRequests() {
         identity.recheck();
+        markActive();
+    }
+
+    public void markActive() {
         activeNanos = channel.eventLoop().ticker().nanoTime();
     }
 

@@ -1,0 +1,195 @@
+package io.quorate.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.lettuce.core.RedisClient;
+import io.lettuce.core.RedisURI;
+import io.lettuce.core.api.sync.RedisCommands;
+import io.lettuce.core.cluster.RedisClusterClient;
+import io.quorate.api.HostPort;
+import io.quorate.cli.local.LocalClusterConfig;
+import io.quorate.kv.protocol.KvRole;
+import io.quorate.kv.protocol.KvTls;
+import io.quorate.kv.protocol.KvToken;
+import io.quorate.server.access.TokenText;
+import io.quorate.server.access.UsersText;
+import io.quorate.server.node.Node;
+import io.quorate.testkit.net.CertificateAuthority;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.LongSupplier;
+import java.util.stream.LongStream;
+import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.Transaction;
+import redis.clients.jedis.exceptions.JedisConnectionException;
+
+/** Unchanged client libraries, on nodes in this process. */
+@Timeout(120)
+class RespClientsTest {
+
+    private static final int TIMEOUT_MILLIS = 60_000;
+    private static final int ROUNDS = 100;
+
+    @TempDir private Path directory;
+
+    private final List<Node> nodes = new ArrayList<>();
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+
+    @AfterEach
+    void stop() {
+        threads.shutdownNow();
+        nodes.forEach(Node::kill);
+    }
+
+    private void start(String engine, int count, String... sets) throws IOException {
+        LocalClusterConfig cluster =
+                new LocalClusterConfig("test", engine, "inmemory", "memory", "memory", count);
+        cluster.nodeConfigs(
+                        LocalClusterConfig.read(
+                                directory.resolve("quorate.toml"),
+                                cluster.toml(directory),
+                                List.of(sets)))
+                .values()
+                .forEach(config -> nodes.add(Node.start(config)));
+    }
+
+    private int port(int index) {
+        return HostPort.parse(nodes.get(index).clientAddress("resp").orElseThrow()).port();
+    }
+
+    private Jedis jedis(int index) {
+        return new Jedis("localhost", port(index), TIMEOUT_MILLIS);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"raft, forward", "paxos, redirect"})
+    void jedisAndLettuceCountExactlyWhileTheLeaderDies(String engine, String routing)
+            throws Exception {
+        start(engine, 3, "server.routing=" + routing);
+        try (Jedis first = jedis(0)) {
+            first.set("hits", "0");
+        }
+        nodes.sort(Comparator.comparing(node -> node.engineStatus().orElseThrow().leading()));
+        try (Jedis jedis = jedis(0);
+                RedisClient client = RedisClient.create(RedisURI.create("localhost", port(1)))) {
+            RedisCommands<String, String> lettuce = client.connect().sync();
+            CountDownLatch counting = new CountDownLatch(2);
+            Future<?> killed =
+                    threads.submit(
+                            () -> {
+                                counting.await();
+                                nodes.get(2).kill();
+                                return null;
+                            });
+            Future<List<Long>> ofJedis =
+                    threads.submit(() -> count(() -> jedis.incr("hits"), counting, killed));
+            List<Long> all = count(() -> lettuce.incr("hits"), counting, killed);
+            all.addAll(ofJedis.get());
+            killed.get();
+            assertThat(all.stream().sorted().toList())
+                    .isEqualTo(LongStream.rangeClosed(1, all.size()).boxed().toList());
+
+            jedis.watch("hits");
+            assertThat(lettuce.getset("hits", "7")).isEqualTo(Integer.toString(all.size()));
+            Transaction transaction = jedis.multi();
+            transaction.incr("hits");
+            assertThat(transaction.exec()).isNull();
+            assertThat(jedis.get("hits")).isEqualTo("7");
+        }
+    }
+
+    /** Counts before, during and after the leader's death. */
+    private static List<Long> count(
+            LongSupplier increment, CountDownLatch counting, Future<?> killed) {
+        List<Long> seen = new ArrayList<>();
+        LongStream.generate(increment).limit(ROUNDS).forEach(seen::add);
+        counting.countDown();
+        while (!killed.isDone()) {
+            seen.add(increment.getAsLong());
+        }
+        LongStream.generate(increment).limit(ROUNDS).forEach(seen::add);
+        return seen;
+    }
+
+    @Test
+    void clusterAndSentinelClientsFindANode() throws IOException {
+        start("raft", 3);
+        try (Jedis jedis = jedis(0);
+                RedisClusterClient cluster =
+                        RedisClusterClient.create(RedisURI.create("localhost", port(1)));
+                RedisClient sentinel =
+                        RedisClient.create(
+                                RedisURI.Builder.sentinel("localhost", port(2), "test").build())) {
+            assertThat(jedis.incr("n")).isEqualTo(1);
+            assertThat(cluster.connect().sync().incr("n")).isEqualTo(2);
+            assertThat(sentinel.connect().sync().incr("n")).isEqualTo(3);
+            assertThat(jedis.clusterShards().get(0).getNodes()).hasSize(3);
+        }
+    }
+
+    @Test
+    void certificatesAndTokensNameUsers() throws Exception {
+        CertificateAuthority authority = new CertificateAuthority("test");
+        Path trust = authority.writeTo(directory.resolve("ca.crt"));
+        CertificateAuthority.Issued own = authority.issueForHost(directory, "node", "localhost");
+        CertificateAuthority.Issued reader = authority.issue(directory, "reader", "app://reader");
+        KvToken token = TokenText.make("writer");
+        Path users =
+                Files.write(
+                        directory.resolve("users"),
+                        List.of(
+                                UsersText.line(token, KvRole.WRITE, Optional.empty()),
+                                "reader read uri app://reader"));
+        start(
+                "raft",
+                1,
+                "server.tls_certificate=" + own.certificate(),
+                "server.tls_key=" + own.key(),
+                "server.tls_trust=" + trust,
+                "server.users=" + users);
+        try (Jedis jedis =
+                overTls(
+                        new KvTls(
+                                Optional.of(reader.certificate()),
+                                Optional.of(reader.key()),
+                                Optional.of(trust)))) {
+            assertThat(jedis.get("n")).isNull();
+            assertThatThrownBy(() -> jedis.incr("n"))
+                    .hasMessage("NOPERM incr needs the role write, and reader has read");
+            assertThatThrownBy(() -> jedis.auth("wrong")).hasMessageStartingWith("WRONGPASS");
+            jedis.auth(token.secret());
+            assertThat(jedis.incr("n")).isEqualTo(1);
+        }
+        assertThatThrownBy(() -> overTls(KvTls.trusting(trust)).auth(token.secret()))
+                .isInstanceOf(JedisConnectionException.class);
+        assertThatThrownBy(() -> jedis(0).auth(token.secret()))
+                .isInstanceOf(JedisConnectionException.class);
+    }
+
+    private Jedis overTls(KvTls files) throws GeneralSecurityException, IOException {
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(files.keyManagers(), files.trustManagers(), null);
+        Socket socket = context.getSocketFactory().createSocket("localhost", port(0));
+        socket.setSoTimeout(TIMEOUT_MILLIS);
+        return new Jedis(() -> socket);
+    }
+}

@@ -1,0 +1,138 @@
+package io.quorate.kv.resp;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.Message;
+import io.quorate.kv.KvErrorCode;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+
+class BatchesTest {
+
+    private final TestFrontEnd frontEnd = new TestFrontEnd();
+    private final FakeNode node = frontEnd.node;
+    private final TestFrontEnd.Peer client = frontEnd.connect();
+    private final TestFrontEnd.Peer other = frontEnd.connect();
+
+    private static CompletionStage<Message> loseReply(Supplier<CompletionStage<Message>> run) {
+        return run.get().thenCompose(reply -> FakeNode.failed(KvErrorCode.OUTCOME_UNKNOWN));
+    }
+
+    @Test
+    void connectionsShareOneCall() {
+        client.send("get n", "incr n", "ping", "get n");
+        assertThat(other.ask("multi", "incr n", "exec")).isEqualTo("+OK +QUEUED *1 :2");
+        assertThat(client.replies()).isEqualTo("$-1 :1 +PONG $1 1");
+        assertThat(node.programCalls).isEqualTo(1);
+    }
+
+    @Test
+    void readsStayOutOfTheLog() {
+        assertThat(client.ask("get k", "watch k", "multi", "keys *", "exec")).endsWith("*1 *0");
+        assertThat(node.store.appliedPosition()).isZero();
+    }
+
+    @Test
+    void aReadWaitsForTheWritesOfItsConnectionAlone() {
+        CompletableFuture<Void> decided = new CompletableFuture<>();
+        node.faults.add(run -> decided.thenCompose(now -> run.get()));
+        assertThat(client.ask("incr n") + client.ask("get n", "keys *", "incr n")).isEmpty();
+        assertThat(other.ask("get n")).isEqualTo("$-1");
+        decided.complete(null);
+        assertThat(client.replies()).isEqualTo(":1 $1 1 *1 $1 n :2");
+    }
+
+    @Test
+    void countsOnceThoughLeadersDieOrHang() {
+        node.faults.add(BatchesTest::loseReply);
+        node.faults.add(run -> FakeNode.failed(KvErrorCode.NOT_LEADER));
+        node.faults.add(run -> new CompletableFuture<>());
+        client.send("incr n");
+        frontEnd.passSeconds(1);
+        assertThat(client.ask("incr n")).isEqualTo(":1 :2");
+    }
+
+    @Test
+    void replacesAnExpiredSession() {
+        client.ask("incr n");
+        node.tick(3_600_000);
+        assertThat(client.ask("incr n")).isEqualTo(":2");
+    }
+
+    @Test
+    void closesIfTheSessionExpiresWhileAnAttemptIsInDoubt() {
+        client.ask("incr n");
+        node.faults.add(BatchesTest::loseReply);
+        client.ask("incr n");
+        node.tick(3_600_000);
+        frontEnd.passSeconds(11);
+        assertThat(client.replies()).isEmpty();
+        assertThat(client.channel.isOpen()).isFalse();
+        assertThat(other.ask("incr n")).isEqualTo(":3");
+    }
+
+    @Test
+    void aWriteThatWasGivenUpCannotRunAfterALaterOne() {
+        CompletableFuture<Void> arrives = new CompletableFuture<>();
+        node.faults.add(run -> arrives.thenCompose(now -> run.get()));
+        node.otherwise = run -> FakeNode.failed(KvErrorCode.NOT_LEADER);
+        client.send("set k old");
+        frontEnd.passSeconds(11);
+        assertThat(client.replies()).isEmpty();
+        assertThat(client.channel.isOpen()).isFalse();
+        node.otherwise = Supplier::get;
+        other.ask("set k new");
+        arrives.complete(null);
+        assertThat(other.ask("get k")).isEqualTo("$3 new");
+    }
+
+    @Test
+    void refusesAllThatWaitWithoutAMajority() {
+        node.otherwise = run -> FakeNode.failed(KvErrorCode.NO_QUORUM);
+        client.send("incr n");
+        frontEnd.passSeconds(9);
+        assertThat(client.replies() + other.ask("incr n")).isEmpty();
+        frontEnd.passSeconds(2);
+        assertThat(List.of(client.replies(), other.replies()))
+                .allMatch(reply -> reply.startsWith("-CLUSTERDOWN"));
+        node.otherwise = Supplier::get;
+        assertThat(client.ask("incr n")).isEqualTo(":1");
+    }
+
+    @Test
+    void tellsOfARefusalThatComesSlowly() {
+        Deque<CompletableFuture<Void>> open = new ArrayDeque<>();
+        node.otherwise =
+                run -> {
+                    open.add(new CompletableFuture<>());
+                    return open.getLast()
+                            .thenCompose(now -> FakeNode.failed(KvErrorCode.PROGRAM_MISSING));
+                };
+        client.send("incr n");
+        for (int i = 0; i < 3; i++) {
+            frontEnd.passSeconds(2);
+            open.remove().complete(null);
+        }
+        assertThat(client.replies()).isEqualTo("-ERR PROGRAM_MISSING");
+    }
+
+    @Test
+    void execDoesNotRunAfterAFailedWatch() {
+        node.faults.add(run -> FakeNode.failed(KvErrorCode.CORRUPT));
+        assertThat(client.ask("watch k", "multi", "incr k", "exec"))
+                .isEqualTo("-ERR CORRUPT +OK +QUEUED *-1");
+    }
+
+    @Test
+    void anOversizedReplyFailsAlone() {
+        client.ask("setrange big 1048575 x");
+        client.send("incr a", "mget" + " big".repeat(9), "incr a");
+        assertThat(other.ask("incr b", "incr b")).isEqualTo(":1 :2");
+        assertThat(client.replies()).matches(":1 -ERR .*reply exceeds.* :2");
+    }
+}

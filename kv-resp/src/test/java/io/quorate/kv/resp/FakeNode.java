@@ -1,0 +1,218 @@
+package io.quorate.kv.resp;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import io.quorate.api.Bytes;
+import io.quorate.api.NodeId;
+import io.quorate.api.Settings;
+import io.quorate.kv.KvCommand;
+import io.quorate.kv.KvErrorCode;
+import io.quorate.kv.KvException;
+import io.quorate.kv.KvLimits;
+import io.quorate.kv.KvOutcome;
+import io.quorate.kv.KvStoreContext;
+import io.quorate.kv.MemoryKvStoreProvider;
+import io.quorate.kv.PositionedCommand;
+import io.quorate.kv.ProgramCall;
+import io.quorate.kv.ProgramId;
+import io.quorate.kv.SessionCall;
+import io.quorate.kv.program.Programs;
+import io.quorate.kv.protocol.KvCaller;
+import io.quorate.kv.protocol.KvFailure;
+import io.quorate.kv.protocol.KvMethod;
+import io.quorate.kv.protocol.KvNode;
+import io.quorate.kv.protocol.KvRole;
+import io.quorate.kv.protocol.KvService;
+import io.quorate.kv.protocol.KvSink;
+import io.quorate.kv.protocol.KvStream;
+import io.quorate.kv.protocol.KvToken;
+import io.quorate.kv.resp.program.RespProgram;
+import io.quorate.kv.state.KeptWindow;
+import io.quorate.kv.state.VersionedStore;
+import io.quorate.kv.v1.ErrorDetail;
+import io.quorate.kv.v1.QueryReply;
+import io.quorate.kv.v1.QueryRequest;
+import io.quorate.kv.v1.StatusReply;
+import io.quorate.kv.v1.WriteReply;
+import io.quorate.kv.v1.WriteRequest;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
+
+/** A node around the real state machine, with a clock and faults that tests control. */
+final class FakeNode implements KvNode, KvService {
+
+    private static final MemoryKvStoreProvider STORES = new MemoryKvStoreProvider();
+
+    /** Decides what happens to one call of the program; {@code run} applies it. */
+    interface Fault {
+        CompletionStage<Message> inject(Supplier<CompletionStage<Message>> run);
+    }
+
+    final VersionedStore store =
+            new VersionedStore(
+                    STORES.open(
+                            new KvStoreContext(
+                                    Path.of("unused"),
+                                    KvLimits.DEFAULT,
+                                    false,
+                                    Settings.defaults(STORES))),
+                    KeptWindow.DEFAULT,
+                    Programs.of(new RespProgram()));
+    final Deque<Fault> faults = new ArrayDeque<>();
+    final Map<String, KvRole> tokens = new HashMap<>();
+    final StatusReply.Builder status =
+            StatusReply.newBuilder().setNode(1).setLeader(1).setCluster("test");
+    Fault otherwise = Supplier::get;
+    long nowMillis = 1_800_000_000_000L;
+    int programCalls;
+    private final LongAdder calls = new LongAdder();
+
+    static CompletionStage<Message> failed(String code) {
+        return CompletableFuture.failedStage(failure(code, code));
+    }
+
+    private static KvFailure failure(String code, String message) {
+        return KvFailure.answer(
+                ErrorDetail.newBuilder()
+                        .setCode(code)
+                        .setMessage(message)
+                        .setOutcomeUnknown(code.equals(KvErrorCode.OUTCOME_UNKNOWN))
+                        .build());
+    }
+
+    void tick(long millis) {
+        nowMillis += millis;
+        apply(new KvCommand.Tick(), Optional.empty());
+    }
+
+    KvOutcome run(List<Bytes> arguments, Optional<SessionCall> session) {
+        return apply(
+                new KvCommand.Run(
+                        new ProgramId("resp", 1), arguments, limits(), List.of(NodeId.of(1))),
+                session);
+    }
+
+    private KvOutcome apply(KvCommand.Action action, Optional<SessionCall> session) {
+        return store.apply(
+                        List.of(
+                                new PositionedCommand(
+                                        store.appliedPosition() + 1,
+                                        new KvCommand(action, session, nowMillis))))
+                .get(0);
+    }
+
+    // Each request gets the reply of its method.
+    @SuppressWarnings("unchecked")
+    @Override
+    public <Q extends Message, A extends Message> CompletionStage<A> call(
+            KvMethod<Q, A> method, Q request) {
+        return (CompletionStage<A>) answer(request);
+    }
+
+    private CompletionStage<Message> answer(Message request) {
+        if (request instanceof WriteRequest write && write.hasOpenSession()) {
+            apply(
+                    new KvCommand.OpenSession(write.getOpenSession().getLeaseMillis()),
+                    Optional.empty());
+            return CompletableFuture.completedStage(
+                    WriteReply.newBuilder().setVersion(store.appliedPosition()).build());
+        }
+        programCalls++;
+        return (faults.isEmpty() ? otherwise : faults.remove()).inject(() -> execute(request));
+    }
+
+    private CompletionStage<Message> execute(Message request) {
+        try {
+            return CompletableFuture.completedStage(
+                    request instanceof WriteRequest write
+                            ? write(write)
+                            : query((QueryRequest) request));
+        } catch (KvException e) {
+            return CompletableFuture.failedStage(failure(e.error().code(), e.error().message()));
+        }
+    }
+
+    private Message write(WriteRequest request) {
+        KvOutcome outcome =
+                run(
+                        bytes(request.getProgramCall().getArgumentsList()),
+                        Optional.of(request.getSession())
+                                .filter(mark -> request.hasSession())
+                                .map(
+                                        mark ->
+                                                new SessionCall(
+                                                        mark.getSession(),
+                                                        mark.getSequence(),
+                                                        mark.getAcknowledged())));
+        if (outcome instanceof KvOutcome.Rejected rejected) {
+            throw new KvException(rejected.error());
+        }
+        return WriteReply.newBuilder()
+                .setReply(ByteString.copyFrom(((KvOutcome.Replied) outcome).reply().asByteBuffer()))
+                .build();
+    }
+
+    private Message query(QueryRequest request) {
+        Bytes reply =
+                store.programs()
+                        .query(
+                                new ProgramCall(
+                                        "resp", bytes(request.getProgramCall().getArgumentsList())),
+                                limits(),
+                                0);
+        return QueryReply.newBuilder().setReply(ByteString.copyFrom(reply.asByteBuffer())).build();
+    }
+
+    private static List<Bytes> bytes(List<ByteString> strings) {
+        return strings.stream().map(string -> Bytes.wrap(string.toByteArray())).toList();
+    }
+
+    @Override
+    public <Q extends Message, A extends Message> KvStream open(
+            KvMethod<Q, A> method, Q request, KvSink<A> sink) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public Optional<KvFailure> refusal(KvCaller caller, KvRole needed, String what) {
+        KvRole role =
+                tokens.isEmpty()
+                        ? KvRole.ADMIN
+                        : tokens.get(caller.token().map(KvToken::secret).orElse(""));
+        if (role == null) {
+            return Optional.of(failure(KvErrorCode.UNAUTHENTICATED, "unknown"));
+        }
+        return role.includes(needed)
+                ? Optional.empty()
+                : Optional.of(failure(KvErrorCode.PERMISSION_DENIED, what));
+    }
+
+    @Override
+    public KvService service() {
+        return this;
+    }
+
+    @Override
+    public KvLimits limits() {
+        return KvLimits.DEFAULT;
+    }
+
+    @Override
+    public StatusReply status() {
+        return status.build();
+    }
+
+    @Override
+    public LongAdder calls() {
+        return calls;
+    }
+}

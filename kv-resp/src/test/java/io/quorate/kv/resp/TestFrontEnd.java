@@ -1,0 +1,84 @@
+package io.quorate.kv.resp;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.quorate.kv.resp.batch.Lanes;
+import io.quorate.kv.resp.command.Server;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Connections of one event loop, without sockets and in virtual time. */
+final class TestFrontEnd {
+
+    final FakeNode node = new FakeNode();
+    final Buffers buffers = new Buffers(2 << 20, 6 << 20, new AtomicLong());
+    private final EmbeddedChannel loop = new EmbeddedChannel();
+    private final Server server = new Server(node);
+    private final Lanes lanes = new Lanes(node, loop.eventLoop());
+
+    TestFrontEnd() {
+        loop.freezeTime();
+    }
+
+    Peer connect() {
+        Peer peer = new Peer();
+        peer.channel.freezeTime();
+        peer.channel.pipeline().addLast(peer);
+        Connection.serve(peer.channel, server, lanes, buffers);
+        return peer;
+    }
+
+    void passSeconds(int seconds) {
+        for (int i = 0; i < 100 * seconds; i++) {
+            loop.runPendingTasks();
+            loop.advanceTimeBy(10, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    /** A client. */
+    final class Peer extends ChannelOutboundHandlerAdapter {
+        final EmbeddedChannel channel = new EmbeddedChannel();
+        boolean reads = true;
+
+        Peer send(String... lines) {
+            channel.writeInbound(
+                    Unpooled.copiedBuffer(String.join("\r\n", lines) + "\r\n", ISO_8859_1));
+            return this;
+        }
+
+        String ask(String... lines) {
+            return send(lines).replies();
+        }
+
+        /** The replies since the last call, with spaces for line ends. */
+        String replies() {
+            channel.flush(); channel.runPendingTasks();
+            loop.runPendingTasks();
+            StringBuilder text = new StringBuilder();
+            for (ByteBuf sent = channel.readOutbound();
+                    sent != null;
+                    sent = channel.readOutbound()) {
+                text.append(sent.toString(ISO_8859_1));
+                sent.release();
+            }
+            return text.toString().replace("\r\n", " ").strip();
+        }
+
+        void idle(int seconds) {
+            channel.advanceTimeBy(seconds, TimeUnit.SECONDS);
+            channel.pipeline().fireUserEventTriggered(Connection.Event.CHECK_IDLE);
+        }
+
+        @Override
+        public void flush(ChannelHandlerContext context) {
+            if (reads) {
+                context.flush();
+            }
+        }
+    }
+}
