@@ -31,6 +31,7 @@ record FamilyKeys(String family, StoredTable deadlines, RunClock clock, KvLimits
         long deadline = deadlines.deadline(key);
         if (draft().isWritable() && clock.hasPassed(deadline)) {
             remove(key);
+            clock.expired().add(new WriteSet.Place(family, copy(key)));
             return Optional.empty();
         }
         clock.shownPlain(deadline);

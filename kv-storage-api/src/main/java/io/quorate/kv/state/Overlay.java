@@ -4,7 +4,6 @@ import io.quorate.api.Bytes;
 import io.quorate.kv.KeyRange;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -43,59 +42,62 @@ final class Overlay {
     }
 
     /**
-     * Visits the entries of a range.
+     * Visits the entries of a range. The visitor may make changes meanwhile.
      *
      * @param stored visits the stored entries of the same range
      */
     void forEach(KeyRange range, Consumer<Changes.Visitor> stored, Changes.Visitor visitor) {
-        Merge merge = new Merge(within(range), visitor);
-        if (!fresh && !range.isEmpty()) {
-            stored.accept(merge);
-        }
-        merge.visitChangesBefore(Optional.empty());
-    }
-
-    private TreeMap<Bytes, Optional<Bytes>> within(KeyRange range) {
         TreeMap<Bytes, Optional<Bytes>> ordered =
                 values instanceof TreeMap<Bytes, Optional<Bytes>> already
                         ? already
                         : new TreeMap<>(values);
         values = ordered;
-        NavigableMap<Bytes, Optional<Bytes>> from = ordered.tailMap(range.begin(), true);
-        return new TreeMap<>(
-                range.end().isPresent() ? from.headMap(range.end().get(), false) : from);
+        Merge merge = new Merge(ordered, range.begin(), visitor);
+        if (!fresh && !range.isEmpty()) {
+            stored.accept(merge);
+        }
+        merge.visitChangesBefore(range.end());
     }
 
     /** Receives stored entries, and passes them on together with the changes, in order. */
     private static final class Merge implements Changes.Visitor {
-        private final TreeMap<Bytes, Optional<Bytes>> unvisited;
+        private final TreeMap<Bytes, Optional<Bytes>> changes;
         private final Changes.Visitor visitor;
+
+        /** The smallest key that was not visited. */
+        private Bytes next;
+
         private boolean continues = true;
 
-        Merge(TreeMap<Bytes, Optional<Bytes>> unvisited, Changes.Visitor visitor) {
-            this.unvisited = unvisited;
+        Merge(TreeMap<Bytes, Optional<Bytes>> changes, Bytes first, Changes.Visitor visitor) {
+            this.changes = changes;
+            this.next = first;
             this.visitor = visitor;
         }
 
         @Override
         public boolean entry(Bytes key, Bytes value) {
             visitChangesBefore(Optional.of(key));
-            // A changed value replaces the stored one, and comes with the next changes.
-            if (continues && !unvisited.containsKey(key)) {
-                continues = visitor.entry(key, value);
+            if (continues) {
+                visit(key, changes.getOrDefault(key, Optional.of(value)));
             }
             return continues;
         }
 
         void visitChangesBefore(Optional<Bytes> end) {
-            while (continues
-                    && !unvisited.isEmpty()
-                    && (end.isEmpty() || unvisited.firstKey().compareTo(end.get()) < 0)) {
-                Map.Entry<Bytes, Optional<Bytes>> first = unvisited.pollFirstEntry();
-                if (first.getValue().isPresent()) {
-                    continues = visitor.entry(first.getKey(), first.getValue().get());
+            while (continues) {
+                Map.Entry<Bytes, Optional<Bytes>> change = changes.ceilingEntry(next);
+                if (change == null
+                        || (end.isPresent() && change.getKey().compareTo(end.get()) >= 0)) {
+                    return;
                 }
+                visit(change.getKey(), change.getValue());
             }
+        }
+
+        private void visit(Bytes key, Optional<Bytes> value) {
+            next = KeyRange.after(key);
+            continues = value.isEmpty() || visitor.entry(key, value.get());
         }
     }
 }

@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -113,19 +114,28 @@ public final class ProgramState {
         }
         KvProgram program = Objects.requireNonNull(available.all().get(run.program()));
         Draft draft = transactions.draft(changes);
+        RunClock clock = new RunClock(groupMillis, 0);
         KvOutcome outcome =
-                new ProgramRun(
-                                program,
-                                draft,
-                                new RunClock(groupMillis, 0),
-                                version,
-                                run.limits(),
-                                random(version))
+                new ProgramRun(program, draft, clock, version, run.limits(), random(version))
                         .outcome(run.arguments());
-        if (outcome instanceof KvOutcome.Replied) {
-            transactions.write(version, draft, changes);
-        }
+        transactions.write(
+                version,
+                outcome instanceof KvOutcome.Replied ? draft : expiryAlone(clock, changes),
+                changes);
         return outcome;
+    }
+
+    /**
+     * The changes of a call that has failed. Its error may say that a key is gone, so that must
+     * stay true.
+     */
+    private Draft expiryAlone(RunClock clock, Changes changes) {
+        Draft draft = transactions.draft(changes);
+        for (WriteSet.Place place : clock.expired()) {
+            draft.delete(place.columnFamily(), place.key());
+            deadlinesOf(draft, place.columnFamily()).orElseThrow().delete(place.key());
+        }
+        return draft;
     }
 
     /**
@@ -204,19 +214,33 @@ public final class ProgramState {
         }
     }
 
-    /** Checks one key of clients. */
-    public void requireNotOverdue(String columnFamily, Bytes key, long nodeMillis) {
-        if (deadlines.nextPlain() <= nodeMillis) {
-            long deadline = store.read(view -> deadline(Draft.ofQuery(view), columnFamily, key));
-            if (deadline <= nodeMillis) {
-                throw new OverdueException(OverdueException.NONE, deadline);
-            }
+    /** Checks the keys of one column family. */
+    public void requireNoneOverdue(String columnFamily, long nodeMillis) {
+        if (dueDeadline(columnFamily, table -> table.summary().nextDeadline(), nodeMillis)
+                .isPresent()) {
+            throw new OverdueException(OverdueException.NONE, nodeMillis);
         }
     }
 
-    private static long deadline(Draft draft, String columnFamily, Bytes key) {
+    /** Checks one key of clients. */
+    public void requireNotOverdue(String columnFamily, Bytes key, long nodeMillis) {
+        Optional<Long> due = dueDeadline(columnFamily, table -> table.deadline(key), nodeMillis);
+        if (due.isPresent()) {
+            throw new OverdueException(OverdueException.NONE, due.get());
+        }
+    }
+
+    private Optional<Long> dueDeadline(
+            String columnFamily, Function<StoredTable, Long> which, long nodeMillis) {
+        if (deadlines.nextPlain() > nodeMillis) {
+            return Optional.empty();
+        }
+        return store.read(view -> deadlinesOf(Draft.ofQuery(view), columnFamily).map(which))
+                .filter(deadline -> deadline <= nodeMillis);
+    }
+
+    private static Optional<StoredTable> deadlinesOf(Draft draft, String columnFamily) {
         return draft.incarnation(columnFamily)
-                .map(created -> StoredTable.ofDeadlines(draft, created).deadline(key))
-                .orElse(Keyspace.NEVER);
+                .map(created -> StoredTable.ofDeadlines(draft, created));
     }
 }

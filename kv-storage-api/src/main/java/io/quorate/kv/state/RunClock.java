@@ -1,10 +1,14 @@
 package io.quorate.kv.state;
 
-/** The time during one run of a program, and the overdue keys that a query has met. */
+import java.util.ArrayList;
+import java.util.List;
+
+/** The time during one run of a program, and the expired or overdue keys that the run has met. */
 final class RunClock {
 
     private final long groupMillis;
     private final long nodeMillis;
+    private final List<WriteSet.Place> expired = new ArrayList<>();
     private long overdueInTable = OverdueException.NONE;
     private long overduePlain = OverdueException.NONE;
 
@@ -39,6 +43,11 @@ final class RunClock {
         if (deadline <= nodeMillis) {
             overduePlain = Math.max(overduePlain, deadline);
         }
+    }
+
+    /** The keys of column families that a call has found expired. */
+    List<WriteSet.Place> expired() {
+        return expired;
     }
 
     void requireNoneOverdue() {

@@ -31,11 +31,16 @@ final class Sessions {
     /** The latest time that a clock can show, so that adding a lease cannot overflow. */
     private static final long TIME_MILLIS_MAX = 1L << 60;
 
+    /** Larger outcomes, the replies of programs, are kept in the store alone. */
+    private static final int IN_MEMORY_BYTES_MAX = 256;
+
     private static final class Session {
         final long id;
         final long leaseMillis;
         long lastMillis;
         long acknowledged;
+
+        /** By sequence number; without bytes if the outcome is in the store alone. */
         final TreeMap<Long, Bytes> outcomes = new TreeMap<>();
 
         Session(long id, long leaseMillis, long lastMillis) {
@@ -92,13 +97,14 @@ final class Sessions {
         deadlines.add(session.deadline());
     }
 
-    /** Adds an outcome from the store. Called after {@link #load} of its session. */
+    /** Adds a stored outcome of a session that is known already. */
     void loadOutcome(long id, long sequence, Bytes outcome) {
         Session session = sessions.get(id);
         if (session == null) {
             throw new IllegalStateException("the store holds an outcome without session " + id);
         }
-        session.outcomes.put(sequence, outcome);
+        session.outcomes.put(
+                sequence, outcome.size() > IN_MEMORY_BYTES_MAX ? Bytes.EMPTY : outcome);
     }
 
     /** Moves the group's time on, and ends some of the sessions that have expired. */
@@ -170,7 +176,12 @@ final class Sessions {
         changes.put(Layout.session(session.id), session.encode());
         Bytes outcome = session.outcomes.get(call.sequence());
         if (outcome != null) {
-            return Optional.of(KvOperationCodec.decodeOutcome(outcome));
+            Bytes place = Layout.outcome(session.id, call.sequence());
+            return Optional.of(
+                    KvOperationCodec.decodeOutcome(
+                            outcome.isEmpty()
+                                    ? changes.get(Layout.FAMILY, place).orElseThrow()
+                                    : outcome));
         }
         long above = call.sequence() - session.acknowledged;
         return above > 0 && above <= SessionCall.SEQUENCES_OPEN_MAX
@@ -186,8 +197,8 @@ final class Sessions {
         Session session = sessions.get(call.session());
         if (session != null) {
             Bytes encoded = KvOperationCodec.encode(outcome);
-            session.outcomes.put(call.sequence(), encoded);
-            changes.put(Layout.outcome(session.id, call.sequence()), encoded);
+            loadOutcome(session.id, call.sequence(), encoded);
+            changes.putReadable(Layout.outcome(session.id, call.sequence()), encoded);
         }
     }
 }

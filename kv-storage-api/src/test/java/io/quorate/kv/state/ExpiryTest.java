@@ -112,6 +112,18 @@ class ExpiryTest {
     }
 
     @Test
+    void aKeyThatAFailedCallFoundExpiredStaysGone() {
+        rig.putFor(MAIN, A, 100);
+        rig.now = 1_100;
+
+        assertThat(rig.call(context -> context.columnFamily(MAIN).get(A).orElseThrow()))
+                .contains("NoSuchElementException");
+
+        assertThat(rig.versions.get(MAIN, A)).isEmpty();
+        assertThat(rig.deadlines().next()).isEqualTo(Keyspace.NEVER);
+    }
+
+    @Test
     void aQueryNeverHidesAKeyByTheClockOfItsNode() {
         rig.change(context -> context.table("t").put(A, A, 1_100));
         Function<ProgramContext, Boolean> exists = context -> context.table("t").get(A).isPresent();
