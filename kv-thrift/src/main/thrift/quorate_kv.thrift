@@ -457,6 +457,8 @@ struct StatusReply {
   49: i64 clock_behind_millis
   // The programs that the node has.
   50: list<ProgramStatus> programs
+  // Why a program in use cannot be called, as far as the node knows; empty if all can.
+  70: string program_problem
 }
 
 struct SetFaultRequest {

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Waits until the processes of a cluster serve, and agree on the leader. Does not wait for nodes
@@ -30,6 +31,7 @@ final class StartedCluster {
     private final Set<NodeId> elsewhere;
     private final TreeMap<NodeId, String> broken;
     private final TreeMap<NodeId, String> waiting = new TreeMap<>();
+    private final Set<NodeId> notAdded = new TreeSet<>();
 
     /**
      * @param running the processes that 'quorate up' has started
@@ -89,6 +91,11 @@ final class StartedCluster {
         return waiting;
     }
 
+    /** The learners that run, but are no members. */
+    Set<NodeId> notAdded() {
+        return notAdded;
+    }
+
     private IllegalStateException noLeader(Duration patience) {
         TreeMap<NodeId, String> all = new TreeMap<>(waiting);
         all.putAll(broken);
@@ -116,6 +123,7 @@ final class StartedCluster {
     private Optional<NodeId> look(TreeMap<NodeId, KvClient> clients) {
         TreeMap<NodeId, StatusReply> replies = new TreeMap<>();
         waiting.clear();
+        notAdded.clear();
         clients.forEach(
                 (node, client) -> {
                     if (!broken.containsKey(node)) {
@@ -128,11 +136,21 @@ final class StartedCluster {
                         .max((a, b) -> Long.compareUnsigned(a.getEpoch(), b.getEpoch()));
         replies.forEach(
                 (node, reply) -> {
-                    if (leader.isEmpty() || reply.getLeader() != leader.get().getNode()) {
+                    if (!voters.contains(node)
+                            && leader.isPresent()
+                            && !isMember(node, leader.get())) {
+                        notAdded.add(node);
+                    } else if (leader.isEmpty() || reply.getLeader() != leader.get().getNode()) {
                         waiting.put(node, reply.getExplanation());
                     }
                 });
         return leader.map(reply -> NodeId.of(reply.getNode()));
+    }
+
+    private static boolean isMember(NodeId node, StatusReply leader) {
+        return leader.getNode() == node.value()
+                || leader.getMembersList().stream()
+                        .anyMatch(member -> member.getNode() == node.value());
     }
 
     /** The status of a node that may take part. */

@@ -150,6 +150,7 @@ final class UpCommand implements Callable<Integer> {
             print(folder, config, running, started, leader);
             problems.putAll(cluster.waiting());
             problems.forEach(this::tellProblem);
+            cluster.notAdded().forEach(this::tellNotAdded);
             elsewhere.removeAll(problems.keySet());
             elsewhere.forEach(this::tellElsewhere);
             return problems.isEmpty() && elsewhere.isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
@@ -173,6 +174,15 @@ final class UpCommand implements Callable<Integer> {
 
     private void tellProblem(NodeId node, String why) {
         spec.commandLine().getErr().println("node " + node + " does not serve: " + why);
+    }
+
+    private void tellNotAdded(NodeId node) {
+        spec.commandLine()
+                .getErr()
+                .println(
+                        "node "
+                                + node
+                                + " runs, but is no member: add it with 'quorate cluster add'");
     }
 
     private void tellElsewhere(NodeId node) {

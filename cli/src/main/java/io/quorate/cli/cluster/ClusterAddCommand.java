@@ -28,7 +28,8 @@ import picocli.CommandLine.Spec;
             "Adds a node to the members, as a learner: it gets every decision and does not vote.",
             "Start the node itself with a config that lists it with role = \"learner\" beside"
                     + " the present members. For a cluster of 'quorate up', this command prints"
-                    + " what to add to its config."
+                    + " what to add to its config.",
+            "Once the cluster uses programs or deadlines, the node must run before it is added."
         },
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",

@@ -51,7 +51,8 @@ final class Assessment {
                         OptionalLong.of(0),
                         OptionalLong.empty(),
                         runs ? STANDALONE : "",
-                        0);
+                        0,
+                        only.getProgramProblem());
         if (!runs) {
             return new ClusterVerdict(State.NO_QUORUM, 0, List.of(node), OptionalInt.empty());
         }
@@ -95,7 +96,12 @@ final class Assessment {
             return State.READ_ONLY;
         }
         boolean complete =
-                nodes.stream().allMatch(node -> node.condition().isUp() && !node.diskFull());
+                nodes.stream()
+                        .allMatch(
+                                node ->
+                                        node.condition().isUp()
+                                                && !node.diskFull()
+                                                && node.programProblem().isEmpty());
         return complete ? State.HEALTHY : State.DEGRADED;
     }
 

@@ -52,7 +52,8 @@ final class NodeAssessment {
                 optional(replies.sinceContact(node)),
                 own.filter(reply -> condition == Condition.UP).map(NodeAssessment::role).orElse(""),
                 own.map(reply -> reply.getClockAheadMillis() - reply.getClockBehindMillis())
-                        .orElse(0L));
+                        .orElse(0L),
+                own.map(StatusReply::getProgramProblem).orElse(""));
     }
 
     private static String role(StatusReply reply) {

@@ -18,6 +18,7 @@ import java.util.OptionalLong;
  * @param role what it does, in the same words for all engines; empty unless it answers and is up
  * @param clockAheadMillis how far its clock is ahead of most, negative if behind; 0 unless it is
  *     wrong
+ * @param programProblem what it reports about a missing program; empty if nothing
  */
 public record NodeVerdict(
         int node,
@@ -28,7 +29,8 @@ public record NodeVerdict(
         OptionalLong lag,
         OptionalLong sinceContactMillis,
         String role,
-        long clockAheadMillis) {
+        long clockAheadMillis,
+        String programProblem) {
 
     /** The same with another time of its loss. */
     public NodeVerdict lostAt(Instant time) {
@@ -41,7 +43,8 @@ public record NodeVerdict(
                 lag,
                 sinceContactMillis,
                 role,
-                clockAheadMillis);
+                clockAheadMillis,
+                programProblem);
     }
 
     /** Whether a node takes part in its cluster. */

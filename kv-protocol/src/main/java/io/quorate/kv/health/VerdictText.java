@@ -56,7 +56,9 @@ final class VerdictText {
             case UNREACHED -> reasons.add(name + " does not answer here, and others hear it");
             case STARTING -> reasons.add(name + " is starting");
             case CUT_OFF -> reasons.add(name + " has no contact with the leader");
-            case STOPPED -> reasons.add(name + " has stopped by itself");
+            case STOPPED ->
+                    reasons.add(
+                            node.programProblem().isEmpty() ? name + " has stopped by itself" : "");
             case DOWN ->
                     reasons.add(
                             name
@@ -64,6 +66,9 @@ final class VerdictText {
                                     + node.since()
                                             .map(at -> " since " + time.apply(at))
                                             .orElse(""));
+        }
+        if (!reasons.contains(node.programProblem())) {
+            reasons.add(node.programProblem());
         }
         if (node.diskFull()) {
             reasons.add("the disk of " + name + " is full");

@@ -69,7 +69,7 @@ public final class AdminService implements KvService {
      *
      * @param backups the backups of the same node
      * @param addressProblem returns the mistake in an address between nodes, if there is one
-     * @param newcomerCheck fails if a node must not join or vote
+     * @param newcomerCheck fails if a node must not join
      */
     public AdminService(
             SwitchableEngine engine,
@@ -231,16 +231,12 @@ public final class AdminService implements KvService {
                                         .build());
     }
 
-    /** Checks the nodes that a change adds or promotes. */
+    /** Checks the nodes that a change adds. */
     private CompletionStage<Void> checkNewcomers(MembershipChange change) {
         Membership present = engine.status().membership();
         return CompletableFuture.allOf(
                 change.members().stream()
-                        .filter(
-                                member ->
-                                        present.member(member.id())
-                                                .map(known -> member.isVoter() && !known.isVoter())
-                                                .orElse(true))
+                        .filter(member -> present.member(member.id()).isEmpty())
                         .map(member -> newcomerCheck.apply(member).toCompletableFuture())
                         .toArray(CompletableFuture[]::new));
     }

@@ -71,6 +71,11 @@ public final class Clocks implements AutoCloseable {
 
     /** The time to give to a command that this node proposes, in milliseconds since 1970. */
     public long proposedMillis() {
+        return time.getAsLong();
+    }
+
+    /** The same for a state with deadlines: this node's clock counts only once it is compared. */
+    public long comparedMillis() {
         return awaitsComparison() ? time.continued() : time.getAsLong();
     }
 

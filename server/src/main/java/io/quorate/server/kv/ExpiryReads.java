@@ -72,26 +72,29 @@ final class ExpiryReads {
 
     CompletionStage<RangeResult> range(
             RangeQuery query, ReadMode mode, Reader<RangeResult> reader) {
-        return ofAnyKeys(mode, reader, () -> store.range(query));
+        return read(
+                mode,
+                reader,
+                this::clockForPlainKeys,
+                now -> {
+                    state.requireNoneOverdue(query.columnFamily(), now);
+                    return store.range(query);
+                });
     }
 
     CompletionStage<Long> readVersion(ReadMode mode, Reader<Long> reader) {
-        return ofAnyKeys(mode, reader, store::appliedPosition);
-    }
-
-    CompletionStage<Bytes> query(ProgramCall call, ReadMode mode, Reader<Bytes> reader) {
-        return read(mode, reader, clockMillis, now -> state.query(call, limits, now));
-    }
-
-    private <T> CompletionStage<T> ofAnyKeys(ReadMode mode, Reader<T> reader, Supplier<T> query) {
         return read(
                 mode,
                 reader,
                 this::clockForPlainKeys,
                 now -> {
                     state.requireNoneOverdue(now);
-                    return query.get();
+                    return store.appliedPosition();
                 });
+    }
+
+    CompletionStage<Bytes> query(ProgramCall call, ReadMode mode, Reader<Bytes> reader) {
+        return read(mode, reader, clockMillis, now -> state.query(call, limits, now));
     }
 
     private long clockForPlainKeys() {

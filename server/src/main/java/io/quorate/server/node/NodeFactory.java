@@ -41,6 +41,7 @@ import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /** Creates the parts of a node, each by its name in the config. */
 @Factory
@@ -180,20 +181,22 @@ final class NodeFactory {
             Readers readers,
             Clocks clocks,
             jakarta.inject.Provider<ConsensusEngine> engine) {
+        // Until a program was called, the peers may be older builds, which tell no clock.
+        LongSupplier time =
+                () ->
+                        store.programs().used().isEmpty()
+                                ? clocks.proposedMillis()
+                                : clocks.comparedMillis();
         return config.mode() == DeploymentMode.STANDALONE
                 ? new StandaloneDatabase(
-                        store,
-                        config.kvLimits(),
-                        readers,
-                        readers.forWatches(),
-                        clocks::proposedMillis)
+                        store, config.kvLimits(), readers, readers.forWatches(), time)
                 : new ReplicatedDatabase(
                         engine.get(),
                         store,
                         config.kvLimits(),
                         readers,
                         readers.forWatches(),
-                        clocks::proposedMillis);
+                        time);
     }
 
     @Singleton

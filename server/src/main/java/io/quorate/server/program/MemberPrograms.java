@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -32,8 +33,23 @@ final class MemberPrograms {
         told.put(member, programs);
     }
 
+    /** The last word of a member no longer counts. */
+    void forget(NodeId member) {
+        told.remove(member);
+    }
+
     boolean runsOldBuild(NodeId member) {
         return ProgramList.OLD_BUILD.equals(told.get(member));
+    }
+
+    /** The programs that were called, without those whose jars were removed from all nodes. */
+    List<ProgramId> inUse() {
+        Set<String> present = names();
+        return used.get().values().stream()
+                .map(ProgramUse::program)
+                .filter(program -> present.contains(program.name()))
+                .sorted(Comparator.comparing(ProgramId::name))
+                .toList();
     }
 
     boolean hasHeard(List<NodeId> members) {
@@ -84,7 +100,7 @@ final class MemberPrograms {
             return "there is no program '"
                     + name
                     + "', only "
-                    + names()
+                    + String.join(", ", names())
                     + "; start every node with its jar in QUORATE_PLUGINS";
         }
         ProgramId newest = versions.first();
@@ -95,13 +111,11 @@ final class MemberPrograms {
                 .orElse("the members' programs have just changed; call again");
     }
 
-    private String names() {
+    private Set<String> names() {
         return told.values().stream()
                 .flatMap(list -> list.jars().keySet().stream())
                 .map(ProgramId::name)
-                .distinct()
-                .sorted()
-                .collect(Collectors.joining(", "));
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Why a member with this list cannot run a program, with the way out. */

@@ -18,7 +18,6 @@ import io.quorate.kv.program.TimeToLive;
 import io.quorate.kv.protocol.KvConnection;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.state.ProgramState;
-import io.quorate.kv.state.ProgramUse;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.kv.v1.StatusRequest;
 import io.quorate.server.clock.Clocks;
@@ -26,6 +25,7 @@ import io.quorate.server.config.NodeConfig;
 import io.quorate.server.digest.Replicas;
 import io.quorate.server.thread.DaemonThreads;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -59,6 +59,7 @@ public final class NodePrograms implements AutoCloseable {
     private final ProgramList own;
     private final MemberPrograms members;
     private final Ticker ticker;
+    private Optional<String> logged = Optional.empty();
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("programs"));
 
@@ -79,7 +80,7 @@ public final class NodePrograms implements AutoCloseable {
         this.engine = engine;
         this.own = ProgramList.of(state.available());
         this.members = new MemberPrograms(state::used);
-        this.ticker = new Ticker(database, state::deadlines, clocks::proposedMillis, this::mayTick);
+        this.ticker = new Ticker(database, state::deadlines, clocks::comparedMillis, this::mayTick);
         members.told(config.self(), own);
     }
 
@@ -105,7 +106,13 @@ public final class NodePrograms implements AutoCloseable {
         ProgramExchange exchange = new ProgramExchange(sender, own, members);
         transport.listen(group, exchange);
         thread.scheduleWithFixedDelay(
-                () -> exchange.ask(transport.links()), 0, ROUND_MILLIS, TimeUnit.MILLISECONDS);
+                () -> {
+                    exchange.ask(transport.links());
+                    logComplaint();
+                },
+                0,
+                ROUND_MILLIS,
+                TimeUnit.MILLISECONDS);
     }
 
     /** Begins to delete expired keys whenever this node leads. */
@@ -170,14 +177,18 @@ public final class NodePrograms implements AutoCloseable {
     }
 
     /**
-     * Checks that a node that is to join or to vote has the programs in use. A node that does not
-     * answer passes, since it may not run yet.
+     * Checks that a node that is to join has the programs in use. An older build would skip their
+     * calls in the log.
      *
-     * @return completes exceptionally with {@link ProgramMissingException} if it lacks one
+     * @return completes exceptionally with {@link ProgramMissingException} if it lacks one, or does
+     *     not answer
      */
     public CompletionStage<Void> checkNewcomer(Member member) {
-        if (state.used().isEmpty() || HostPort.problem(member.clientAddress()).isPresent()) {
+        if (state.used().isEmpty()) {
             return CompletableFuture.completedFuture(null);
+        }
+        if (HostPort.problem(member.clientAddress()).isPresent()) {
+            return CompletableFuture.failedStage(unheard(member, "give its --client-address"));
         }
         KvConnection connection =
                 Replicas.connect(member.clientAddress(), config.clients().asClient());
@@ -186,19 +197,36 @@ public final class NodePrograms implements AutoCloseable {
                 .handleAsync(
                         (status, failure) -> {
                             connection.close();
-                            return Optional.ofNullable(status).map(ProgramList::of);
+                            if (status == null || status.getNode() != member.id().value()) {
+                                throw unheard(
+                                        member,
+                                        "start it first, as a learner that answers at "
+                                                + member.clientAddress());
+                            }
+                            return ProgramList.of(status);
                         },
                         thread)
-                .thenAccept(list -> list.ifPresent(programs -> requireUsed(member.id(), programs)));
+                .thenAccept(list -> admit(member.id(), list));
     }
 
-    private void requireUsed(NodeId member, ProgramList list) {
-        for (ProgramUse use : state.used().values()) {
-            if (!list.has(use.program())) {
+    private static ProgramMissingException unheard(Member member, String cure) {
+        return new ProgramMissingException(
+                "the cluster uses programs or deadlines, and node "
+                        + member.id()
+                        + " must tell that it has them before it joins: "
+                        + cure);
+    }
+
+    private void admit(NodeId member, ProgramList list) {
+        List<ProgramId> needed = new ArrayList<>(members.inUse());
+        needed.add(TimeToLive.ID);
+        for (ProgramId program : needed) {
+            if (!list.has(program)) {
                 throw new ProgramMissingException(
-                        members.problem(member, Optional.of(list), use.program()));
+                        members.problem(member, Optional.of(list), program));
             }
         }
+        members.told(member, list);
     }
 
     /**
@@ -223,9 +251,45 @@ public final class NodePrograms implements AutoCloseable {
         return waiting.isPresent();
     }
 
-    /** Adds to a status the programs of this node, and whether it waits for one. */
+    /** Why a program in use cannot be called, if this node lacks it or leads. */
+    private Optional<String> complaint() {
+        if (state.used().isEmpty()) {
+            return Optional.empty();
+        }
+        List<NodeId> ids =
+                memberIds(engine.map(ConsensusEngine::status).filter(EngineStatus::leading));
+        String effect =
+                members.allHave(TimeToLive.ID, ids)
+                        ? "calls of a program are refused"
+                        : "calls of programs are refused and keys do not expire";
+        return members.inUse().stream()
+                .map(ProgramId::name)
+                .filter(name -> members.common(name, ids).isEmpty())
+                .findFirst()
+                .map(name -> effect + ", since " + members.problem(name, ids));
+    }
+
+    private void logComplaint() {
+        Optional<String> complaint = complaint();
+        if (!complaint.equals(logged)) {
+            complaint.ifPresent(what -> LOG.warn("{}", what));
+            logged = complaint;
+        }
+    }
+
+    /** Adds to a status the programs of this node, and those that are missing. */
     public StatusReply.Builder addTo(StatusReply.Builder status) {
-        waiting().ifPresent(what -> status.setHealth("waiting").setExplanation(what));
+        complaint()
+                .ifPresent(
+                        what ->
+                                status.setExplanation(status.getExplanation() + "; " + what)
+                                        .setProgramProblem(what));
+        waiting()
+                .ifPresent(
+                        what ->
+                                status.setHealth("waiting")
+                                        .setExplanation(what)
+                                        .setProgramProblem("node " + config.self() + " " + what));
         return own.addTo(status);
     }
 

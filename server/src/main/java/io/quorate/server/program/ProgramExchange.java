@@ -64,6 +64,9 @@ final class ProgramExchange implements EnvelopeListener {
         for (PeerLink link : links) {
             if (link.connected() && owesAnswer(link)) {
                 sender.send(link.peer(), QUESTION, own);
+            } else if (!link.connected() && members.runsOldBuild(link.peer())) {
+                // Lost messages look the same, and a peer that is down cannot correct that.
+                members.forget(link.peer());
             }
         }
     }
@@ -71,6 +74,10 @@ final class ProgramExchange implements EnvelopeListener {
     private synchronized boolean owesAnswer(PeerLink link) {
         Peer peer = peers.get(link.peer());
         if (peer == null || peer.connects != link.connects()) {
+            if (peer != null) {
+                // It may have come back with another build.
+                members.forget(link.peer());
+            }
             peer = new Peer(link.connects());
             peers.put(link.peer(), peer);
         } else if (!peer.answered

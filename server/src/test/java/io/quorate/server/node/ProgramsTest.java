@@ -2,11 +2,15 @@ package io.quorate.server.node;
 
 import static io.quorate.server.node.TestNodes.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.quorate.api.Bytes;
+import io.quorate.api.Member;
+import io.quorate.api.NodeId;
 import io.quorate.api.ReadMode;
 import io.quorate.kv.ProgramCall;
+import io.quorate.kv.client.KvAdmin;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.client.KvClientException;
@@ -19,6 +23,7 @@ import io.quorate.kv.protocol.KvProtocol;
 import io.quorate.kv.protocol.KvSecurity;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.kv.v1.WriteRequest;
+import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -161,8 +166,24 @@ class ProgramsTest {
                             status(nodes, lacking)
                                     .getDigest()
                                     .equals(status(nodes, lacking % 3 + 1).getDigest()));
+            assertThatThrownBy(() -> addStoppedNode(nodes)).hasMessageContaining("start it first");
             assertThat(errorOf(client, ProgramCall.of("cuont")))
                     .startsWith("there is no program 'cuont', only count");
+        }
+    }
+
+    private static void addStoppedNode(TestNodes nodes) throws IOException {
+        try (KvAdmin admin =
+                KvAdmin.create(
+                        KvClientConfig.of(
+                                List.of(nodes.address(1), nodes.address(2), nodes.address(3))))) {
+            admin.add(
+                    new Member(
+                            NodeId.of(4),
+                            "fourth",
+                            "localhost:" + TestNodes.freePort(),
+                            Member.Role.LEARNER),
+                    OptionalLong.empty());
         }
     }
 

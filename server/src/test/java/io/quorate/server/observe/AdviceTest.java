@@ -26,7 +26,8 @@ class AdviceTest {
                         OptionalLong.empty(),
                         OptionalLong.empty(),
                         "",
-                        0);
+                        0,
+                        "");
         return new Advice(
                         new ClusterVerdict(state, 0, List.of(node), OptionalInt.empty()),
                         List.of(),

@@ -37,7 +37,8 @@ class LossTimesTest {
                         OptionalLong.empty(),
                         OptionalLong.empty(),
                         "",
-                        0);
+                        0,
+                        "");
         return times.steady(new ClusterVerdict(State.DEGRADED, 1, List.of(lost), OptionalInt.of(0)))
                 .nodes()
                 .get(0)

@@ -83,7 +83,10 @@ class MemberProgramsTest {
         IntStream.range(0, 20).forEach(round -> ask(1, round));
         assertThat(sent).hasSize(1);
 
+        assertThat(members.common("p", BOTH)).contains(FIRST);
         IntStream.range(0, 20).forEach(round -> ask(2, 20));
+        assertThat(members.common("p", BOTH)).isEmpty();
+        used.put("p", new ProgramUse(FIRST, BOTH));
         assertThat(members.common("p", BOTH)).contains(FIRST);
 
         IntStream.rangeClosed(1, ProgramExchange.IGNORED_MAX).forEach(round -> ask(2, 20 + round));
