@@ -470,6 +470,8 @@ struct StatusReply {
   50: list<ProgramStatus> programs
   // The protocols over which it serves clients.
   51: list<FrontEndStatus> front_ends
+  // Why a program in use cannot be called, as far as the node knows; empty if all can.
+  70: string program_problem
 }
 
 struct SetFaultRequest {
