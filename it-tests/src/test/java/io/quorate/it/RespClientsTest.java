@@ -109,7 +109,7 @@ class RespClientsTest {
                     .isEqualTo(LongStream.rangeClosed(1, all.size()).boxed().toList());
 
             jedis.watch("hits");
-            assertThat(lettuce.getset("hits", "7")).isEqualTo(Integer.toString(all.size()));
+            assertThat(lettuce.setGet("hits", "7")).isEqualTo(Integer.toString(all.size()));
             Transaction transaction = jedis.multi();
             transaction.incr("hits");
             assertThat(transaction.exec()).isNull();

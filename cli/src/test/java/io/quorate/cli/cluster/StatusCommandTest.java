@@ -28,7 +28,9 @@ class StatusCommandTest {
     private static void showTheOnlyOne(TestNodes nodes) {
         Cli table = Cli.run("status", "--endpoints", nodes.address(1));
         assertThat(table.exit()).isZero();
-        assertThat(table.lines()).hasSize(3);
+        assertThat(table.lines()).hasSize(5);
+        assertThat(table.lines().get(4))
+                .matches("thrift +1 +" + nodes.address(1, "thrift") + " +0 +0");
         assertThat(table.lines().get(0)).isEqualTo("healthy: 1 of 1 node");
         assertThat(table.lines().get(2)).contains(nodes.address(1)).contains("standalone");
         Cli json = Cli.run("status", "--endpoints", nodes.address(1), "--digest", "--json");
@@ -55,11 +57,10 @@ class StatusCommandTest {
             cluster.stop(lost);
             Cli some = Cli.run("status", "--endpoints", there, "--timeout", "5");
             assertThat(some.exit()).isZero();
-            assertThat(some.lines()).hasSize(7).allMatch(line -> line.length() <= 80);
+            assertThat(some.lines()).hasSize(10).allMatch(line -> line.length() <= 80);
             assertThat(some.lines())
-                    .endsWith(
-                            "engine mock, generation 0",
-                            "see why: quorate cluster explain --endpoints " + there);
+                    .contains("engine mock, generation 0")
+                    .endsWith("see why: quorate cluster explain --endpoints " + there);
             assertThat(some.lines().get(0)).startsWith("degraded: 2 of 3 nodes; node " + lost);
             assertThat(some.lines().get(1 + lost)).matches(lost + " +down .*" + gone);
             assertThat(Cli.run("status", "--endpoints", there, "--json").json().get("verdict"))

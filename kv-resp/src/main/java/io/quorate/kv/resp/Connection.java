@@ -124,7 +124,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Pipeline.
         }
         ByteBuf out = channel.alloc().ioBuffer(Math.max(WRITE_BYTES_MIN, reply.size()));
         for (; reply != null; reply = pipeline.nextReply()) {
-            out.writeBytes(reply.asByteBuffer());
+            out.writeBytes(reply.toByteArray());
         }
         int size = Math.max(WRITE_BYTES_MIN, out.readableBytes());
         unreadBytes += size;

@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BatchesTest {
 
@@ -29,6 +32,26 @@ class BatchesTest {
         assertThat(other.ask("multi", "incr n", "exec")).isEqualTo("+OK +QUEUED *1 :2");
         assertThat(client.replies()).isEqualTo("$-1 :1 +PONG $1 1");
         assertThat(node.programCalls).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void lingersBrieflyForTheClientsJustAnswered(boolean comesBack) {
+        CompletableFuture<Void> decided = new CompletableFuture<>();
+        node.faults.add(run -> decided.thenCompose(now -> run.get()));
+        client.ask("incr n");
+        frontEnd.passMillis(10);
+        Stream.of(other, frontEnd.connect(), frontEnd.connect())
+                .forEach(peer -> peer.send("incr n"));
+        decided.complete(null);
+        assertThat(other.replies()).isEmpty();
+        if (comesBack) {
+            assertThat(client.ask("incr n")).isEqualTo(":1 :5");
+        } else {
+            frontEnd.passMillis(3);
+        }
+        assertThat(other.replies()).isEqualTo(":2");
+        assertThat(node.programCalls).isEqualTo(2);
     }
 
     @Test

@@ -114,6 +114,21 @@ class CommandsTest {
     }
 
     @Test
+    void answersTheSameInOnePipeline() throws IOException {
+        String[] requests =
+                transcript().stream().map(exchange -> exchange[0]).toArray(String[]::new);
+        TestFrontEnd.Peer single = new TestFrontEnd().connect();
+        assertThat(client.ask(requests).replace(" ", ""))
+                .isEqualTo(
+                        Stream.of(requests)
+                                .map(single::ask)
+                                .collect(Collectors.joining())
+                                .replace(" ", ""));
+        assertThat(client.ask("set g 1", "setrange g 5000 x") + client.ask("strlen g"))
+                .isEqualTo("+OK :5001:5001");
+    }
+
+    @Test
     void expiresByTheGroupsTime() {
         client.ask("set k v px 1500");
         node.tick(1_499);

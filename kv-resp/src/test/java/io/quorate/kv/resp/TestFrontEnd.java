@@ -34,9 +34,13 @@ final class TestFrontEnd {
     }
 
     void passSeconds(int seconds) {
-        for (int i = 0; i < 100 * seconds; i++) {
+        passMillis(1_000 * seconds);
+    }
+
+    void passMillis(int millis) {
+        for (int i = 0; i < millis; i++) {
             loop.runPendingTasks();
-            loop.advanceTimeBy(10, TimeUnit.MILLISECONDS);
+            loop.advanceTimeBy(1, TimeUnit.MILLISECONDS);
         }
     }
 
@@ -57,7 +61,8 @@ final class TestFrontEnd {
 
         /** The replies since the last call, with spaces for line ends. */
         String replies() {
-            channel.flush(); channel.runPendingTasks();
+            channel.flush();
+            channel.runPendingTasks();
             loop.runPendingTasks();
             StringBuilder text = new StringBuilder();
             for (ByteBuf sent = channel.readOutbound();

@@ -6,6 +6,7 @@ import io.quorate.kv.resp.program.RespProgram;
 import io.quorate.kv.resp.program.UnitResult;
 import io.quorate.kv.resp.wire.RespError;
 import io.quorate.kv.v1.ProgramCall;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -52,10 +53,18 @@ final class Batch {
         return jobs.size();
     }
 
+    List<Pipeline> pipelines() {
+        return shares.stream().map(Share::pipeline).toList();
+    }
+
     ProgramCall call() {
-        ProgramCall.Builder call = ProgramCall.newBuilder().setProgram(RespProgram.NAME);
-        jobs.forEach(job -> call.addArguments(UnsafeByteOperations.unsafeWrap(job.unit())));
-        return call.build();
+        byte[] units = new byte[jobs.stream().mapToInt(Job::bytes).sum()];
+        ByteBuffer out = ByteBuffer.wrap(units);
+        jobs.forEach(job -> out.put(job.unit()));
+        return ProgramCall.newBuilder()
+                .setProgram(RespProgram.NAME)
+                .addArguments(UnsafeByteOperations.unsafeWrap(units))
+                .build();
     }
 
     /**

@@ -13,7 +13,12 @@ import io.quorate.kv.v1.ErrorDetail;
 import io.quorate.kv.v1.ProgramCall;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -21,17 +26,29 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs one batch at a time. All that gathers meanwhile forms the next one, so batches grow with the
- * load, and a lone command does not wait.
+ * load.
+ *
+ * <p>Busy clients send again as soon as they have their reply. After a batch the lane lingers for
+ * them, for a part of the time that the batch took; otherwise they would form two groups that
+ * always wait for each other.
  */
 final class Lane {
 
     private static final Logger LOG = LoggerFactory.getLogger(Lane.class);
+
+    private static final long LINGER_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(2);
+
+    /** Fewer connections save too little to be worth a timer. */
+    private static final int LINGER_PIPELINES_MIN = 4;
 
     private final EventExecutor loop;
     private final Access access;
     private final int bytesMax;
     private final Function<ProgramCall, CompletionStage<ByteString>> program;
     private final Deque<Pipeline> waiting = new ArrayDeque<>();
+    private final Set<Pipeline> expected = new HashSet<>();
+    private @Nullable Future<?> lingering;
+    private long sentNanos;
     private boolean busy;
 
     Lane(
@@ -54,7 +71,19 @@ final class Lane {
         }
     }
 
+    void stopExpecting(Pipeline pipeline) {
+        if (expected.remove(pipeline)
+                && expected.isEmpty()
+                && lingering != null
+                && lingering.cancel(false)) {
+            loop.execute(this::send);
+        }
+    }
+
     private void send() {
+        expected.clear();
+        lingering = null;
+        sentNanos = loop.ticker().nanoTime();
         Batch batch = gather(bytesMax);
         busy = batch.size() > 0;
         if (busy) {
@@ -73,6 +102,11 @@ final class Lane {
     }
 
     private void finish(Batch batch, ByteString reply, @Nullable Throwable failure) {
+        long lingerNanos = Math.min(LINGER_NANOS_MAX, (loop.ticker().nanoTime() - sentNanos) / 2);
+        List<Pipeline> served = batch.pipelines();
+        if (served.size() + waiting.size() >= LINGER_PIPELINES_MIN) {
+            expected.addAll(served);
+        }
         try {
             if (failure == null) {
                 batch.complete(UnitResult.decode(Bytes.wrap(reply.toByteArray())));
@@ -83,7 +117,11 @@ final class Lane {
             LOG.error("a batch of RESP commands failed unexpectedly", e);
             batch.abandon();
         }
-        loop.execute(this::send);
+        if (expected.isEmpty()) {
+            loop.execute(this::send);
+        } else {
+            lingering = loop.schedule(this::send, lingerNanos, TimeUnit.NANOSECONDS);
+        }
     }
 
     private void fail(Batch batch, ErrorDetail why) {

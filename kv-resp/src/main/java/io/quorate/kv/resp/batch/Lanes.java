@@ -24,7 +24,14 @@ public final class Lanes {
         this.searches = new Lane(loop, Access.SEARCH, bytesMax, calls::query);
     }
 
-    Lane of(Access access) {
+    void enter(Pipeline pipeline, Access access) {
+        of(access).enter(pipeline);
+        writes.stopExpecting(pipeline);
+        reads.stopExpecting(pipeline);
+        searches.stopExpecting(pipeline);
+    }
+
+    private Lane of(Access access) {
         return switch (access) {
             case READ, WATCH -> reads;
             case SEARCH -> searches;

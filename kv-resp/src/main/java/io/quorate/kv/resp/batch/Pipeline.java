@@ -75,7 +75,7 @@ public final class Pipeline {
     public void schedule() {
         if (!scheduled && !jobs.isEmpty()) {
             scheduled = true;
-            lanes.of(nextAccess()).enter(this);
+            lanes.enter(this, nextAccess());
         }
     }
 

@@ -19,7 +19,6 @@ final class Budget {
 
     private long steps;
     private long replyBytes;
-    private long changes;
 
     boolean hasRoomForUnit() {
         return steps < BATCH_STEPS && replyBytes < BATCH_REPLY_BYTES;
@@ -31,18 +30,18 @@ final class Budget {
             throw new KvException(
                     new KvError.Invalid(
                             "the command needs too much work at once; split it, or use SCAN instead"
-                                + " of KEYS"));
+                                    + " of KEYS"));
         }
     }
 
     void changed(long valueBytes) {
-        changes++;
+
         spend(KEY_STEPS + valueBytes);
     }
 
-    /** A scan opens an iterator, and merges the changes of this run into it. */
+    /** Opening an iterator costs more than moving it. */
     void beginScan() {
-        spend(KEY_STEPS * (32 + changes));
+        spend(32L * KEY_STEPS);
     }
 
     void replied(long bytes) {

@@ -3,7 +3,6 @@ package io.quorate.kv.resp.program;
 import io.quorate.api.Bytes;
 import io.quorate.kv.KvLimits;
 import io.quorate.kv.program.Keyspace;
-import io.quorate.kv.program.ProgramTable;
 import io.quorate.kv.resp.wire.RespError;
 import java.nio.ByteBuffer;
 import java.util.Objects;
@@ -21,7 +20,7 @@ final class Database {
     private final Databases all;
     private final int index;
     private final int tableNumber;
-    private final ProgramTable table;
+    private final CachedTable table;
 
     /** The version of the last flush or swap. */
     private final long generation;
@@ -30,7 +29,7 @@ final class Database {
         this.all = all;
         this.index = index;
         this.tableNumber = tableNumber;
-        this.table = all.context().table("db" + tableNumber);
+        this.table = all.table(tableNumber);
         this.generation = generation;
     }
 
@@ -56,15 +55,15 @@ final class Database {
 
     long size() {
         budget().spend(Budget.KEY_STEPS);
-        return table.size();
+        return table.stored().size();
     }
 
     long sizeWithDeadline() {
-        return table.sizeWithDeadline();
+        return table.stored().sizeWithDeadline();
     }
 
     @Nullable Entry get(Bytes key) {
-        Entry entry = table.get(Entry.place(key)).map(Entry::new).orElse(null);
+        Entry entry = table.get(key);
         budget().spend(Budget.KEY_STEPS + (entry == null ? 0L : entry.storedBytes() / 4));
         return entry;
     }
@@ -99,7 +98,11 @@ final class Database {
     private void store(Bytes key, Bytes value, long deadline) {
         requireRoom(key, value.size());
         budget().changed(value.size());
-        table.put(Entry.place(key), Entry.encode(all.context().version(), value), deadline);
+        if (deadline <= nowMillis()) {
+            table.delete(key);
+        } else {
+            table.put(new Entry(key, value, all.context().version(), deadline));
+        }
     }
 
     /** Removes a key, and returns whether it existed. */
@@ -107,7 +110,7 @@ final class Database {
         boolean existed = has(key);
         if (existed) {
             budget().changed(0);
-            table.delete(Entry.place(key));
+            table.delete(key);
             markRemoval(key);
         }
         return existed;
@@ -139,15 +142,16 @@ final class Database {
     /** Visits the keys from a hash on, while the visitor returns true. */
     void scan(long firstHash, Predicate<Entry> visitor) {
         budget().beginScan();
-        table.scan(
-                Entry.place(firstHash, Bytes.EMPTY),
-                item -> {
-                    budget().spend(
-                                    Budget.KEY_STEPS
-                                            + item.key().size()
-                                            + item.value().size() / 16L);
-                    return visitor.test(new Entry(item));
-                });
+        table.stored()
+                .scan(
+                        Entry.place(firstHash, Bytes.EMPTY),
+                        item -> {
+                            budget().spend(
+                                            Budget.KEY_STEPS
+                                                    + item.key().size()
+                                                    + item.value().size() / 16L);
+                            return visitor.test(Entry.decode(item));
+                        });
     }
 
     /** Bytes that differ in every later version that has written or lost the key. */

@@ -5,6 +5,8 @@ import io.quorate.kv.program.ProgramContext;
 import io.quorate.kv.program.ProgramTable;
 import io.quorate.kv.resp.wire.RespError;
 import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +23,7 @@ public final class Databases {
     private final ProgramContext context;
     private final Budget budget;
     private final ProgramTable meta;
+    private final Map<Integer, CachedTable> tables = new TreeMap<>();
     private final @Nullable Database[] opened = new Database[COUNT];
 
     Databases(ProgramContext context, Budget budget) {
@@ -47,6 +50,16 @@ public final class Databases {
 
     ProgramTable meta() {
         return meta;
+    }
+
+    CachedTable table(int number) {
+        return tables.computeIfAbsent(
+                number, absent -> new CachedTable(context.table("db" + number)));
+    }
+
+    /** Ends the run. */
+    void writeBack() {
+        tables.values().forEach(CachedTable::writeBack);
     }
 
     Database get(int index) {

@@ -8,7 +8,7 @@ import java.nio.ByteBuffer;
  * A key as it is stored. Its place is a hash and then the key, so a hash is a cursor that every
  * node understands. Its record is a type, the version that wrote it, and the value.
  */
-record Entry(Keyspace.Item item) {
+record Entry(Bytes key, Bytes value, long version, long deadline) {
 
     /** Few enough for clients that keep a cursor in a double. */
     private static final int HASH_BYTES = 6;
@@ -39,30 +39,23 @@ record Entry(Keyspace.Item item) {
         return Bytes.wrap(place);
     }
 
-    static Bytes encode(long version, Bytes value) {
+    Bytes encode() {
         byte[] encoded = new byte[HEADER_BYTES + value.size()];
         ByteBuffer.wrap(encoded).put(STRING).putLong(version);
         value.copyTo(encoded, HEADER_BYTES);
         return Bytes.wrap(encoded);
     }
 
-    Bytes key() {
-        return item.key().slice(HASH_BYTES, item.key().size());
-    }
-
-    Bytes value() {
-        return item.value().slice(HEADER_BYTES, item.value().size());
-    }
-
-    long version() {
-        return item.value().slice(1, HEADER_BYTES).asByteBuffer().getLong();
-    }
-
-    long deadline() {
-        return item.deadlineMillis();
+    static Entry decode(Keyspace.Item item) {
+        Bytes stored = item.value();
+        return new Entry(
+                item.key().slice(HASH_BYTES, item.key().size()),
+                stored.slice(HEADER_BYTES, stored.size()),
+                stored.slice(1, HEADER_BYTES).asByteBuffer().getLong(),
+                item.deadlineMillis());
     }
 
     int storedBytes() {
-        return item.key().size() + item.value().size();
+        return HASH_BYTES + key.size() + HEADER_BYTES + value.size();
     }
 }

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Runs a batch of {@link Unit}s in order, and returns their {@link UnitResult}s.
+ * Runs the {@link Unit}s in its one argument in order, and returns their {@link UnitResult}s.
  *
  * <p>It stops early after much work or a large reply; the caller sends the rest again. If a unit
  * breaks a limit of {@link Budget}, the whole call fails and changes nothing.
@@ -33,10 +33,13 @@ public final class RespProgram implements KvProgram {
     public Bytes run(ProgramContext context, List<Bytes> arguments) {
         Budget budget = new Budget();
         Databases databases = new Databases(context, budget);
-        List<UnitResult> results = new ArrayList<>(arguments.size());
-        while (results.size() < arguments.size() && budget.hasRoomForUnit()) {
-            results.add(run(Unit.decode(arguments.get(results.size())), databases));
-        }
+        Fields.require(arguments.size() == 1);
+        Fields units = new Fields(arguments.get(0));
+        List<UnitResult> results = new ArrayList<>();
+        do {
+            results.add(run(Unit.decode(units), databases));
+        } while (units.hasMore() && budget.hasRoomForUnit());
+        databases.writeBack();
         return UnitResult.encode(results);
     }
 

@@ -6,10 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Commands that run together, unless a watched key has changed: one command, or a transaction. It
- * is one argument of the program.
- */
+/** Commands that run together, unless a watched key has changed: one command, or a transaction. */
 public record Unit(boolean resp3, List<Watch> watches, List<Step> steps) {
 
     /** A key, with what WATCH has returned for it. */
@@ -54,8 +51,7 @@ public record Unit(boolean resp3, List<Watch> watches, List<Step> steps) {
         return encoded;
     }
 
-    static Unit decode(Bytes encoded) {
-        Fields in = new Fields(encoded);
+    static Unit decode(Fields in) {
         boolean resp3 = in.small(2, 3) == 3;
         List<Watch> watches = new ArrayList<>();
         for (int left = in.count(); left > 0; left--) {
@@ -65,7 +61,7 @@ public record Unit(boolean resp3, List<Watch> watches, List<Step> steps) {
         for (int left = in.count(); left > 0; left--) {
             steps.add(new Step(in.small(0, Databases.COUNT - 1), new Request(in.strings())));
         }
-        Fields.require(!in.hasMore());
+
         return new Unit(resp3, watches, steps);
     }
 }

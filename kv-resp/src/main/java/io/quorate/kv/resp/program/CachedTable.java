@@ -1,0 +1,102 @@
+package io.quorate.kv.resp.program;
+
+import io.quorate.api.Bytes;
+import io.quorate.kv.program.ProgramTable;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The table of a database during one run. A small entry is read and written once, however many
+ * commands of the batch use it.
+ */
+final class CachedTable {
+
+    private static final int CACHED_BYTES_MAX = 1 << 10;
+
+    private static final class Slot {
+        @Nullable Entry entry;
+        boolean dirty;
+    }
+
+    private final ProgramTable table;
+    private final Map<Bytes, Slot> slots = new HashMap<>();
+
+    /** In the order of their first changes. */
+    private final List<Slot> dirty = new ArrayList<>();
+
+    CachedTable(ProgramTable table) {
+        this.table = table;
+    }
+
+    @Nullable Entry get(Bytes key) {
+        Slot slot = slots.get(key);
+        if (slot != null) {
+            return slot.entry;
+        }
+        Entry entry = table.get(Entry.place(key)).map(Entry::decode).orElse(null);
+        if (entry == null || entry.storedBytes() <= CACHED_BYTES_MAX) {
+            slot(key).entry = entry;
+        }
+        return entry;
+    }
+
+    /** Sets an entry whose deadline is not reached. */
+    void put(Entry entry) {
+        if (entry.storedBytes() > CACHED_BYTES_MAX) {
+            forget(entry.key());
+            write(entry);
+            return;
+        }
+        Slot slot = slot(entry.key());
+        slot.entry = entry;
+        if (!slot.dirty) {
+            slot.dirty = true;
+            dirty.add(slot);
+        }
+    }
+
+    void delete(Bytes key) {
+        forget(key);
+        table.delete(Entry.place(key));
+    }
+
+    void clear() {
+        slots.clear();
+        dirty.clear();
+        table.clear();
+    }
+
+    /** The table with all changes, to count or to scan. */
+    ProgramTable stored() {
+        writeBack();
+        return table;
+    }
+
+    void writeBack() {
+        for (Slot slot : dirty) {
+            slot.dirty = false;
+            if (slot.entry != null) {
+                write(slot.entry);
+            }
+        }
+        dirty.clear();
+    }
+
+    private void write(Entry entry) {
+        table.put(Entry.place(entry.key()), entry.encode(), entry.deadline());
+    }
+
+    private Slot slot(Bytes key) {
+        return slots.computeIfAbsent(key, absent -> new Slot());
+    }
+
+    private void forget(Bytes key) {
+        Slot slot = slots.remove(key);
+        if (slot != null) {
+            slot.entry = null;
+        }
+    }
+}
