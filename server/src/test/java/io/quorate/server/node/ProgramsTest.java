@@ -133,7 +133,8 @@ class ProgramsTest {
                                                 directory,
                                                 3,
                                                 "consensus.engine=raft",
-                                                "consensus.storage=wal"));
+                                                "consensus.storage=wal",
+                                                "server.admin=local"));
                 KvClient client =
                         KvClient.create(
                                 KvClientConfig.of(
