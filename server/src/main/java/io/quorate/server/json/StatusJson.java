@@ -75,6 +75,7 @@ public final class StatusJson {
                         .put(
                                 "programs",
                                 reply.getProgramsList().stream().map(StatusJson::program).toList())
+                        .put("programProblem", reply.getProgramProblem())
                         .put("counters", counters(reply));
         if (!reply.getDigest().isEmpty()) {
             object.put("digest", Bytes.copyOf(reply.getDigest().toByteArray()).toHex())

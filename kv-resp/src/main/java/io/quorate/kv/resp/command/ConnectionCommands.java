@@ -41,7 +41,7 @@ final class ConnectionCommands {
         if (request.size() == 2 && !client.identity().nodeHasUsers()) {
             throw new RespError(
                     "ERR AUTH <password> called without any password configured for the default"
-                        + " user. Are you sure your configuration is correct?");
+                            + " user. Are you sure your configuration is correct?");
         }
         client.identity().authenticate(request.text(request.size() - 1));
         return Job.answered(Reply.OK);

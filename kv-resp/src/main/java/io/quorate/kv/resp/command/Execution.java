@@ -67,7 +67,7 @@ record Execution(Client client, boolean resp3, List<Transaction.Queued> queue) {
                                 : Reply.of(
                                         new RespError(
                                                 "ERR the reply is too large; ask for less at"
-                                                    + " once"));
+                                                        + " once"));
                 localBytes += answer.size();
             }
             reply.raw(answer);

@@ -86,7 +86,7 @@ record BitField(
         if (width < 1 || width > (signed ? Long.SIZE : Long.SIZE - 1)) {
             throw new RespError(
                     "ERR Invalid bitfield type. Use something like i16 u8. Note that u64 is not"
-                        + " supported but i64 is.");
+                            + " supported but i64 is.");
         }
         Bytes place = request.get(at + 1);
         long offset =

@@ -29,7 +29,7 @@ final class Fields {
             throw new KvException(
                     new KvError.Invalid(
                             "program 'resp' takes only batches of its front end; connect with a"
-                                + " RESP client"));
+                                    + " RESP client"));
         }
     }
 
