@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -28,6 +29,8 @@ final class TestFrontEnd {
     Peer connect() {
         Peer peer = new Peer();
         peer.channel.freezeTime();
+        // Replies that a test leaves unread are no leak.
+        peer.channel.config().setAllocator(new UnpooledByteBufAllocator(false, true));
         peer.channel.pipeline().addLast(peer);
         Connection.serve(peer.channel, server, lanes, buffers);
         return peer;

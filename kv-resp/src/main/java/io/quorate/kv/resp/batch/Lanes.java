@@ -20,7 +20,7 @@ public final class Lanes {
         int bytesMax = Math.min(BATCH_BYTES_MAX, node.limits().commandBytesMax() / 2);
         ProgramCalls calls = new ProgramCalls(node.service(), loop);
         this.writes = new Lane(loop, Access.WRITE, bytesMax, calls::write);
-        this.reads = new Lane(loop, Access.WATCH, bytesMax, calls::query);
+        this.reads = new Lane(loop, Access.READ, bytesMax, calls::query);
         this.searches = new Lane(loop, Access.SEARCH, bytesMax, calls::query);
     }
 
@@ -33,7 +33,7 @@ public final class Lanes {
 
     private Lane of(Access access) {
         return switch (access) {
-            case READ, WATCH -> reads;
+            case READ -> reads;
             case SEARCH -> searches;
             case WRITE -> writes;
         };

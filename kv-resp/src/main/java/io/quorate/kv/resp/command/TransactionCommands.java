@@ -49,13 +49,17 @@ final class TransactionCommands {
         return client.transaction();
     }
 
+    /**
+     * A stamp cannot tell the writes of one batch apart. As a barrier, WATCH takes effect at the
+     * end of its batch.
+     */
     private static Job watch(Client client, Request request) {
         Transaction transaction = client.transaction();
         if (transaction.isOpen()) {
             throw new RespError("ERR WATCH inside MULTI is not allowed");
         }
         return Job.of(
-                        Access.WATCH,
+                        Access.READ,
                         client.unitOf(request),
                         result ->
                                 transaction.watch(

@@ -4,8 +4,7 @@ package io.quorate.kv.resp.program;
 public enum Access {
     /** A short read. Next to writes of its connection, it goes through the log with them. */
     READ,
-    /** A read that must see whole versions, so it never shares a batch with writes. */
-    WATCH,
+
     /** A read that may take long, and that other reads must not wait for. */
     SEARCH,
     WRITE;

@@ -19,7 +19,7 @@ public final class DataCommand implements Command {
     private final Access access;
     private final Handler handler;
 
-    DataCommand(String name, int arity, Access access, Handler handler) {
+    private DataCommand(String name, int arity, Access access, Handler handler) {
         this.name = name;
         this.arity = arity;
         this.access = access;

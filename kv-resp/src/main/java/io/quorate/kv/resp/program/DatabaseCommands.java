@@ -22,7 +22,7 @@ final class DatabaseCommands {
         return List.of(
                 read("dbsize", 1, (db, request, reply) -> reply.integer(db.size())),
                 read("info", -1, DatabaseCommands::sizes),
-                new DataCommand("watch", -2, Access.WATCH, DatabaseCommands::stamps),
+                read("watch", -2, DatabaseCommands::stamps),
                 write("flushdb", -1, DatabaseCommands::flush),
                 write("flushall", -1, DatabaseCommands::flushAll),
                 write("swapdb", 3, DatabaseCommands::swap));
