@@ -214,6 +214,19 @@ final class Acceptor implements Records.Reader {
      *     record is durable
      */
     List<Long> accept(long ballot, List<Item> items, Effects<PaxosMessage> effects) {
+        return accept(ballot, items, false, effects);
+    }
+
+    /**
+     * The same for this node's own proposals. They always have room, since nothing repeats them
+     * here.
+     */
+    List<Long> acceptOwn(long ballot, List<Item> items, Effects<PaxosMessage> effects) {
+        return accept(ballot, items, true, effects);
+    }
+
+    private List<Long> accept(
+            long ballot, List<Item> items, boolean isOwn, Effects<PaxosMessage> effects) {
         check(ballot >= promised, "promises only rise: accepts %d after %d", ballot, promised);
         List<Long> accepted = new ArrayList<>(items.size());
         List<Item> fresh = new ArrayList<>(items.size());
@@ -225,7 +238,7 @@ final class Acceptor implements Records.Reader {
                 continue;
             }
             if (slot == null || slot.ballot < ballot) {
-                if (isTooMuch(item)) {
+                if (!isOwn && isTooMuch(item)) {
                     continue;
                 }
                 fresh.add(item);

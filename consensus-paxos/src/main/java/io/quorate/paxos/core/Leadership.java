@@ -240,7 +240,7 @@ final class Leadership {
         if (!unsent.isEmpty()) {
             List<Item> items = unsent;
             unsent = new ArrayList<>();
-            List<Long> own = acceptor.accept(ballot, items, effects);
+            List<Long> own = acceptor.acceptOwn(ballot, items, effects);
             flights.acceptedHere(own, acceptor.newestLsn());
             broadcast.send(items, committed(), flights, effects);
         } else if (reads.needRound(broadcast.seq()) || !broadcast.hasTold(committed())) {

@@ -202,4 +202,14 @@ class PaxosLogTest {
         bench.crash(100).receive(N3, accept(B3));
         assertThat(bench.take(Nack.class)).containsExactly(new Nack(B3, B5));
     }
+
+    @Test
+    void aLeaderThatIsFullOfUndecidedValuesAcceptsItsOwnBarrier() {
+        Bench bench = Bench.of(3).receive(N2, accept(B2, item(1, B2, "v".repeat(50_000)))).sync();
+        long ballot = bench.lead();
+
+        bench.sync().receive(N2, new Accepted(ballot, 2, List.of(new Range(1, 2)), 0, 0, true));
+
+        assertThat(bench.core.leadership().orElseThrow().isComplete()).isTrue();
+    }
 }
