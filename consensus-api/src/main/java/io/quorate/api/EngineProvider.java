@@ -1,6 +1,7 @@
 package io.quorate.api;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Makes engines of one kind. */
@@ -63,5 +64,10 @@ public interface EngineProvider extends Provider {
      */
     default RecordSummary describe(Bytes record) {
         return new RecordSummary("record", 0, 0, 0);
+    }
+
+    /** The format of its engines' records. Without one, a damaged log is not repaired. */
+    default Optional<LogFormat> logFormat() {
+        return Optional.empty();
     }
 }

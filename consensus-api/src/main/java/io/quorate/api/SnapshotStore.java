@@ -16,9 +16,17 @@ public interface SnapshotStore {
 
     /**
      * The current snapshot, if there is one. Its file was found whole when the storage was opened
-     * or when it was made current.
+     * or when it was made current, unless it {@link #isDamaged}.
      */
     Optional<SnapshotInfo> current();
+
+    /**
+     * Whether the state in the current snapshot is known to be damaged. The engine should then take
+     * another one, even at the same position.
+     */
+    default boolean isDamaged() {
+        return false;
+    }
 
     /**
      * Starts a snapshot of this node's own state. Nothing is visible until {@link Draft#publish}.

@@ -7,6 +7,7 @@ import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineContext;
 import io.quorate.api.EngineProvider;
+import io.quorate.api.LogFormat;
 import io.quorate.api.Membership;
 import io.quorate.api.RecordSummary;
 import io.quorate.api.Setting;
@@ -15,6 +16,7 @@ import io.quorate.api.Settings;
 import io.quorate.paxos.core.NewGroup;
 import io.quorate.paxos.core.PaxosConfig;
 import io.quorate.paxos.core.PaxosCore;
+import io.quorate.paxos.core.PaxosLogFormat;
 import io.quorate.paxos.core.PaxosMessage;
 import io.quorate.paxos.core.RecordText;
 import io.quorate.runtime.core.LeaseSettings;
@@ -22,6 +24,7 @@ import io.quorate.runtime.host.EngineSpec;
 import io.quorate.runtime.host.ReplicaEngine;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Makes Multi-Paxos engines. */
@@ -119,5 +122,10 @@ public final class PaxosEngineProvider implements EngineProvider {
     @Override
     public RecordSummary describe(Bytes record) {
         return RecordText.of(record);
+    }
+
+    @Override
+    public Optional<LogFormat> logFormat() {
+        return Optional.of(new PaxosLogFormat());
     }
 }

@@ -6,6 +6,7 @@ import io.quorate.api.Capability;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.EngineContext;
 import io.quorate.api.EngineProvider;
+import io.quorate.api.LogFormat;
 import io.quorate.api.Membership;
 import io.quorate.api.RecordSummary;
 import io.quorate.api.Setting;
@@ -14,6 +15,7 @@ import io.quorate.api.Settings;
 import io.quorate.raft.core.NewGroup;
 import io.quorate.raft.core.RaftConfig;
 import io.quorate.raft.core.RaftCore;
+import io.quorate.raft.core.RaftLogFormat;
 import io.quorate.raft.core.RaftMessage;
 import io.quorate.raft.core.RecordText;
 import io.quorate.runtime.core.LeaseSettings;
@@ -21,6 +23,7 @@ import io.quorate.runtime.host.EngineSpec;
 import io.quorate.runtime.host.ReplicaEngine;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Makes Raft engines. */
@@ -98,5 +101,10 @@ public final class RaftEngineProvider implements EngineProvider {
     @Override
     public RecordSummary describe(Bytes record) {
         return RecordText.of(record);
+    }
+
+    @Override
+    public Optional<LogFormat> logFormat() {
+        return Optional.of(new RaftLogFormat());
     }
 }

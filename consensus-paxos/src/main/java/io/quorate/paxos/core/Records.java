@@ -67,6 +67,11 @@ final class Records {
                         .array());
     }
 
+    /** A record of the same kind as one that has values, with these instead. */
+    static Bytes withItems(Bytes record, List<Item> items) {
+        return items(record.get(0), items);
+    }
+
     private static Bytes items(byte tag, List<Item> items) {
         int size = 1 + Integer.BYTES;
         for (Item item : items) {

@@ -90,6 +90,10 @@ final class Records {
         }
     }
 
+    static boolean isCommand(Bytes record) {
+        return isEntry(record) && record.get(ENTRY_OVERHEAD_BYTES - 1) == Entry.Kind.COMMAND.code();
+    }
+
     static boolean isEntry(Bytes record) {
         return !record.isEmpty() && record.get(0) == ENTRY;
     }

@@ -1,0 +1,104 @@
+package io.quorate.paxos.core;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.LogFormat;
+import io.quorate.api.SnapshotInfo;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The records of Multi-Paxos, for the repair of a log. Slot and ballot name one value. */
+public final class PaxosLogFormat implements LogFormat {
+
+    /** It has no state. */
+    public PaxosLogFormat() {}
+
+    @Override
+    public Bytes substitute(Bytes record, Substitution substitution) {
+        List<Item> items = new ArrayList<>(Records.items(record));
+        items.replaceAll(item -> substitute(item, substitution));
+        return items.isEmpty() ? record : Records.withItems(record, items);
+    }
+
+    private static Item substitute(Item item, Substitution substitution) {
+        if (item.value().kind() != Value.Kind.COMMAND) {
+            return item;
+        }
+        Bytes command = substitution.of(item.slot(), item.ballot(), item.value().payload());
+        return new Item(item.slot(), item.ballot(), item.era(), Value.command(command));
+    }
+
+    @Override
+    public List<Bytes> compact(List<Bytes> outlines, Optional<SnapshotInfo> snapshot) {
+        long position = snapshot.map(SnapshotInfo::position).orElse(0L);
+        Replay replay = new Replay();
+        outlines.forEach(outline -> Records.read(outline, replay));
+        if (replay.trimmed > position) {
+            throw new IllegalArgumentException(
+                    "the log begins after "
+                            + replay.trimmed
+                            + ", and the snapshot ends at "
+                            + position);
+        }
+        List<Bytes> records = valuesAfter(position, outlines);
+        // If all records stay, they carry the promise themselves.
+        if (records.size() < outlines.size()) {
+            records.add(
+                    Records.checkpoint(
+                            replay.promised, position, Math.max(position, replay.decided)));
+        }
+        return records;
+    }
+
+    /** The records with the last value of each slot after {@code position}. */
+    private static List<Bytes> valuesAfter(long position, List<Bytes> outlines) {
+        List<Bytes> records = new ArrayList<>();
+        Set<Long> slots = new HashSet<>();
+        for (int i = outlines.size() - 1; i >= 0; i--) {
+            List<Item> kept = new ArrayList<>();
+            for (Item item : Records.items(outlines.get(i))) {
+                if (item.slot() > position && slots.add(item.slot())) {
+                    kept.add(item);
+                }
+            }
+            if (!kept.isEmpty()) {
+                records.add(Records.withItems(outlines.get(i), kept));
+            }
+        }
+        Collections.reverse(records);
+        return records;
+    }
+
+    /** The promise and the checkpoint at the end of a log. */
+    private static final class Replay implements Records.Reader {
+
+        private long promised;
+        private long trimmed;
+        private long decided;
+
+        @Override
+        public void promised(long ballot) {
+            promised = Math.max(promised, ballot);
+        }
+
+        @Override
+        public void accepted(Item item) {
+            promised(item.ballot());
+        }
+
+        @Override
+        public void chosen(Item item) {
+            // A value that was learned promises nothing.
+        }
+
+        @Override
+        public void checkpoint(long promisedThen, long trimmedThen, long decidedThen) {
+            promised(promisedThen);
+            trimmed = trimmedThen;
+            decided = decidedThen;
+        }
+    }
+}

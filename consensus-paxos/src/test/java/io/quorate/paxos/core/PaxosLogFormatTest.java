@@ -1,0 +1,34 @@
+package io.quorate.paxos.core;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.SnapshotInfo;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class PaxosLogFormatTest {
+
+    private static final Optional<SnapshotInfo> AT_ONE =
+            Optional.of(new SnapshotInfo(1, Bytes.EMPTY, 0, 0));
+
+    private final PaxosLogFormat format = new PaxosLogFormat();
+
+    @Test
+    void aRepairKeepsTheLastValuesAndThePromiseOfDroppedOnes() {
+        assertThat(format.compact(List.of(accepted(2, 5), accepted(2, 6), accepted(1, 7)), AT_ONE))
+                .containsExactly(accepted(2, 6), Records.checkpoint(7, 1, 1));
+    }
+
+    @Test
+    void aSnapshotThatEndsBeforeTheLogIsRefused() {
+        assertThatThrownBy(() -> format.compact(List.of(Records.checkpoint(5, 2, 2)), AT_ONE))
+                .hasMessageContaining("begins after 2");
+    }
+
+    private static Bytes accepted(long slot, long ballot) {
+        return Records.accepted(List.of(new Item(slot, ballot, 0, Value.command(Bytes.EMPTY))));
+    }
+}

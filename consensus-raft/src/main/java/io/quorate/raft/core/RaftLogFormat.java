@@ -1,0 +1,97 @@
+package io.quorate.raft.core;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.LogFormat;
+import io.quorate.api.SnapshotInfo;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The records of Raft, for the repair of a log. Index and term name one entry (§5.3). */
+public final class RaftLogFormat implements LogFormat {
+
+    /** It has no state. */
+    public RaftLogFormat() {}
+
+    @Override
+    public Bytes substitute(Bytes record, Substitution substitution) {
+        if (!Records.isCommand(record)) {
+            return record;
+        }
+        Entry entry = Records.entry(record);
+        return outline(record)
+                .concat(substitution.of(entry.index(), entry.term(), entry.command()));
+    }
+
+    @Override
+    public Bytes outline(Bytes record) {
+        return Records.isCommand(record) ? record.slice(0, Records.ENTRY_OVERHEAD_BYTES) : record;
+    }
+
+    @Override
+    public List<Bytes> compact(List<Bytes> outlines, Optional<SnapshotInfo> snapshot) {
+        Replay replay = new Replay();
+        outlines.forEach(outline -> Records.read(outline, replay));
+        return replay.after(
+                snapshot.map(SnapshotInfo::position).orElse(0L),
+                snapshot.map(info -> SnapshotHeader.decode(info.header()).term()).orElse(0L));
+    }
+
+    /** The records that count at the end of a log. */
+    private static final class Replay implements Records.Reader {
+
+        private final TreeMap<Long, Entry> entries = new TreeMap<>();
+        private HardState state = HardState.NONE;
+        private @Nullable Configuration bootstrap;
+        private long base;
+
+        @Override
+        public void onEntry(Entry entry) {
+            entries.tailMap(entry.index(), true).clear();
+            entries.put(entry.index(), entry);
+            base = entries.firstKey() - 1;
+        }
+
+        @Override
+        public void onHardState(HardState hardState) {
+            state = hardState;
+        }
+
+        @Override
+        public void onBeginning(long index, long term) {
+            entries.clear();
+            base = index;
+        }
+
+        @Override
+        public void onBootstrap(Configuration configuration) {
+            bootstrap = configuration;
+        }
+
+        List<Bytes> after(long index, long term) {
+            if (base > index) {
+                throw new IllegalArgumentException(
+                        "the log begins after " + base + ", and the snapshot ends at " + index);
+            }
+            List<Bytes> records = new ArrayList<>();
+            if (state.life() > 0) {
+                records.add(Records.hardState(state));
+            }
+            if (index > 0) {
+                records.add(Records.beginning(index, term));
+            } else if (bootstrap != null) {
+                records.add(Records.bootstrap(bootstrap));
+            }
+            // §7: entries that follow another entry than the committed one can never be committed.
+            Entry last = entries.get(index);
+            if (last == null || last.term() == term) {
+                entries.tailMap(index, false)
+                        .values()
+                        .forEach(entry -> records.add(entry.encoded()));
+            }
+            return records;
+        }
+    }
+}

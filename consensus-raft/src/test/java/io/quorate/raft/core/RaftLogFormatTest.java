@@ -1,0 +1,54 @@
+package io.quorate.raft.core;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Member;
+import io.quorate.api.NodeId;
+import io.quorate.api.SnapshotInfo;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class RaftLogFormatTest {
+
+    private static final Bytes VOTE =
+            Records.hardState(new HardState(3, Optional.of(NodeId.of(2)), 1));
+
+    private final RaftLogFormat format = new RaftLogFormat();
+
+    @Test
+    void aRepairKeepsTheVoteAndRevivesNoReplacedEntry() {
+        assertThat(
+                        format.compact(
+                                List.of(entry(1, 1), entry(2, 1), entry(3, 1), VOTE, entry(2, 3)),
+                                snapshot(1, 1)))
+                .containsExactly(VOTE, Records.beginning(1, 1), entry(2, 3));
+    }
+
+    @Test
+    void aRepairDropsEntriesThatDoNotFollowTheSnapshot() {
+        assertThat(format.compact(List.of(VOTE, entry(1, 1), entry(2, 1)), snapshot(1, 2)))
+                .containsExactly(VOTE, Records.beginning(1, 2));
+    }
+
+    @Test
+    void aSnapshotThatEndsBeforeTheLogIsRefused() {
+        assertThatThrownBy(
+                        () ->
+                                format.compact(
+                                        List.of(VOTE, Records.beginning(2, 1)), snapshot(1, 1)))
+                .hasMessageContaining("begins after 2");
+    }
+
+    private static Bytes entry(long index, long term) {
+        return Records.entry(index, term, Entry.Kind.COMMAND, Bytes.EMPTY);
+    }
+
+    private static Optional<SnapshotInfo> snapshot(long index, long term) {
+        Configuration members = new Configuration(0, Member.voters("a:1"), List.of());
+        return Optional.of(
+                new SnapshotInfo(index, new SnapshotHeader(term, members).encode(), 0, 0));
+    }
+}
