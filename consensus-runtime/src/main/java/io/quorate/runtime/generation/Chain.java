@@ -47,8 +47,12 @@ record Chain(Generation present, List<Generation> formers) {
 
     /** Empty if the group has never changed its engine. */
     static Optional<Chain> read(Places places) {
+        return of(places.storage().note(places.note()));
+    }
+
+    static Optional<Chain> of(Optional<Bytes> note) {
         try {
-            return places.storage().note(places.note()).map(Chain::decode);
+            return note.map(Chain::decode);
         } catch (IllegalArgumentException e) {
             throw damaged(String.valueOf(e.getMessage()));
         }

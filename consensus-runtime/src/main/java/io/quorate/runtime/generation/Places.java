@@ -35,10 +35,18 @@ final class Places {
 
     /** The place of what the node notes about all generations. */
     int note() {
+        return noteOf(group);
+    }
+
+    static int noteOf(int group) {
         return NOTE + group;
     }
 
     int of(int generation) {
+        return of(generation, group);
+    }
+
+    static int of(int generation, int group) {
         return generation * GROUPS_MAX + group;
     }
 

@@ -5,9 +5,7 @@ import io.quorate.api.ConsensusException;
 import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
 import io.quorate.api.StorageProvider;
-import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -59,23 +57,12 @@ public record StoredGroup(Storage storage, String firstEngine, Map<Integer, Stri
 
     private static StoredGroup read(Storage storage, String owner, int group) {
         try {
-            Places places = new Places(storage, group);
-            Optional<Chain> chain = Chain.read(places);
-            if (chain.isEmpty() && owner.equals(CHANGED)) {
-                throw Chain.damaged("it is missing");
-            }
-            return chain.map(noted -> of(places, noted))
-                    .orElseGet(() -> new StoredGroup(storage, owner, Map.of(group, owner)));
+            StoredEngines engines = StoredEngines.read(owner, storage::note, group);
+            return new StoredGroup(storage, engines.first(), engines.byLog());
         } catch (RuntimeException e) {
             storage.close();
             throw e;
         }
-    }
-
-    private static StoredGroup of(Places places, Chain chain) {
-        Map<Integer, String> engines = new HashMap<>();
-        chain.all().forEach(each -> engines.put(places.of(each.number()), each.engine()));
-        return new StoredGroup(places.storage(), chain.present().origin(), engines);
     }
 
     @Override

@@ -112,7 +112,7 @@ final class SnapshotTaker {
 
     private void prepared(StateSnapshot prepared) {
         long position = prepared.position();
-        if (position <= position()) {
+        if (position < position() || (position == position() && !store.isDamaged())) {
             letGo(prepared);
             done(position());
             return;
@@ -171,9 +171,10 @@ final class SnapshotTaker {
         }
     }
 
-    /** Whether the stored snapshot is at this position or a newer one. */
+    /** Whether the stored snapshot is a newer one, or an intact one at this position. */
     private boolean isCovered(long position) {
-        return store.current().map(present -> present.position() >= position).orElse(false);
+        long stored = store.current().map(SnapshotInfo::position).orElse(0L);
+        return stored > position || (stored == position && !store.isDamaged());
     }
 
     private void published(@Nullable SnapshotInfo published) {
@@ -182,7 +183,7 @@ final class SnapshotTaker {
             return;
         }
         Invariant.check(
-                published.position() > position(),
+                published.position() >= position(),
                 "a snapshot at position %d replaces one at %d",
                 published.position(),
                 position());

@@ -79,6 +79,13 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
     private void recoverFrom(SnapshotInfo snapshot) {
         taker.currentIs(snapshot);
         if (context.stateMachine().lastApplied() < snapshot.position()) {
+            if (store.isDamaged()) {
+                throw new ConsensusError.Corrupt(
+                                "the snapshot at position " + snapshot.position(),
+                                0,
+                                "it is damaged, and the state machine needs it")
+                        .asException();
+            }
             try {
                 SnapshotReceiver.restore(context.stateMachine(), store, snapshot);
             } catch (IOException e) {

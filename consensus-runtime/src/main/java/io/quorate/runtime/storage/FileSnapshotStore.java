@@ -25,13 +25,16 @@ final class FileSnapshotStore implements SnapshotStore {
 
     private final Disk disk;
     private final int group;
+    private final Redundancy redundancy;
     private final List<String> leftovers = new ArrayList<>();
     private @Nullable PublishedSnapshot current;
     private @Nullable FileReception reception;
     private long lastNumber;
+    private boolean isDamaged;
     private boolean closed;
 
-    private FileSnapshotStore(Disk disk, int group) {
+    private FileSnapshotStore(Disk disk, int group, Redundancy redundancy) {
+        this.redundancy = redundancy;
         this.disk = disk;
         this.group = group;
     }
@@ -41,17 +44,18 @@ final class FileSnapshotStore implements SnapshotStore {
     }
 
     /** The snapshots of a group that has none. */
-    static FileSnapshotStore empty(Disk disk, int group) {
-        return new FileSnapshotStore(disk, group);
+    static FileSnapshotStore empty(Disk disk, int group, Redundancy redundancy) {
+        return new FileSnapshotStore(disk, group, redundancy);
     }
 
     /**
      * The snapshots of all groups that have some, by group. Changes nothing.
      *
      * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Corrupt} if a current
-     *     one is damaged
+     *     one is damaged, unless the storage can be repaired and the header is intact
      */
-    static TreeMap<Integer, FileSnapshotStore> openAll(Disk disk) throws IOException {
+    static TreeMap<Integer, FileSnapshotStore> openAll(Disk disk, Redundancy redundancy)
+            throws IOException {
         TreeMap<Integer, TreeMap<Long, String>> names = new TreeMap<>();
         for (String name : disk.list()) {
             FileName.parse(name)
@@ -63,7 +67,7 @@ final class FileSnapshotStore implements SnapshotStore {
         TreeMap<Integer, FileSnapshotStore> stores = new TreeMap<>();
         try {
             for (Map.Entry<Integer, TreeMap<Long, String>> entry : names.entrySet()) {
-                FileSnapshotStore store = new FileSnapshotStore(disk, entry.getKey());
+                FileSnapshotStore store = new FileSnapshotStore(disk, entry.getKey(), redundancy);
                 store.openNewest(entry.getValue());
                 stores.put(entry.getKey(), store);
             }
@@ -100,7 +104,8 @@ final class FileSnapshotStore implements SnapshotStore {
                         .orElseThrow(() -> corrupt(name, 0, "the header of this snapshot"));
         long offset = SnapshotFormat.stateOffset(info.header().size());
         CRC32C crc = SnapshotFormat.checksum(file, offset, info.size());
-        if (file.size() != offset + info.size() || (int) crc.getValue() != info.crc32c()) {
+        isDamaged = file.size() != offset + info.size() || (int) crc.getValue() != info.crc32c();
+        if (isDamaged && !redundancy.isKept()) {
             throw corrupt(name, offset, "the state in this snapshot");
         }
         return info;
@@ -127,6 +132,25 @@ final class FileSnapshotStore implements SnapshotStore {
     @Override
     public synchronized Optional<SnapshotInfo> current() {
         return Optional.ofNullable(current).map(PublishedSnapshot::info);
+    }
+
+    @Override
+    public synchronized boolean isDamaged() {
+        return isDamaged;
+    }
+
+    /** The current snapshot, unless it is known to be damaged. Renews the copy of its header. */
+    synchronized Optional<PublishedSnapshot> toCheck() {
+        if (current == null || closed) {
+            return Optional.empty();
+        }
+        redundancy.snapshotIs(group, current.info());
+        return isDamaged ? Optional.empty() : Optional.of(current);
+    }
+
+    /** Notes that a snapshot is damaged or gone, which counts only if it is still current. */
+    synchronized void foundDamaged(PublishedSnapshot snapshot) {
+        isDamaged |= snapshot == current;
     }
 
     @Override
@@ -180,6 +204,7 @@ final class FileSnapshotStore implements SnapshotStore {
                 present);
         checkReadable(temporary, info);
         String name = nextName();
+        redundancy.snapshotChanges(group);
         disk.rename(temporary, name);
         DiskFile file;
         try {
@@ -191,6 +216,8 @@ final class FileSnapshotStore implements SnapshotStore {
         }
         PublishedSnapshot before = current;
         current = new PublishedSnapshot(disk, name, file, info);
+        isDamaged = false;
+        redundancy.snapshotIs(group, info);
         if (before != null) {
             try {
                 before.replaced();

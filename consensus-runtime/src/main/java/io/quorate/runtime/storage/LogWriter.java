@@ -12,6 +12,7 @@ final class LogWriter {
 
     private final SegmentFiles files;
     private final SyncedMark mark;
+    private final Redundancy redundancy;
     private final WalBatchWriter batch = new WalBatchWriter();
     private @Nullable Segment active;
     private long at;
@@ -27,6 +28,7 @@ final class LogWriter {
     LogWriter(SegmentFiles files, SyncedMark mark, @Nullable Segment active, long at, long number) {
         this.files = files;
         this.mark = mark;
+        this.redundancy = files.redundancy();
         this.active = active;
         this.at = at;
         this.number = number;
@@ -40,6 +42,7 @@ final class LogWriter {
     boolean begin(int firstPayload) throws IOException {
         if (active == null || !fits(WalFormat.recordSize(firstPayload))) {
             // No copy of the mark may be older than a segment that is removed.
+            mark.settle(redundancy.reach(active == null ? 1 : active.number() + 1, false));
             mark.settle();
             Segment next = files.next();
             if (next == null) {
@@ -65,6 +68,7 @@ final class LogWriter {
     /** Adds a record to the batch, which fits. */
     void add(GroupLog log, long lsn, Bytes payload) {
         batch.add(log.group(), lsn, payload);
+        redundancy.added(log.group(), lsn, payload);
     }
 
     /** The segment of the present batch, or of the last one until the next is begun. */
@@ -103,6 +107,7 @@ final class LogWriter {
                 at);
         segment().write(at, bytes);
         segment().sync();
+        redundancy.synced(segment(), number, at, at + size);
         at += size;
         mark.advance(new Mark(segment().number(), at, number));
         number++;
@@ -111,6 +116,7 @@ final class LogWriter {
 
     /** Makes the mark durable, twice. */
     void close() throws IOException {
+        mark.settle(redundancy.reach(active == null ? 1 : active.number(), true));
         mark.settleBoth();
     }
 }

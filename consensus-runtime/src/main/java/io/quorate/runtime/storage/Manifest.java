@@ -89,13 +89,13 @@ record Manifest(
                 now == null ? 1 : now);
     }
 
-    void writeTo(Disk disk) throws IOException {
+    void writeTo(Disk disk, Redundancy redundancy) throws IOException {
         ByteBuffer bytes = encode();
         Invariant.check(
                 decode(bytes.duplicate().order(ByteOrder.LITTLE_ENDIAN), NAME).equals(this),
                 "the manifest up to segment %d would be read as another one",
                 lastSegment);
-        AtomicFile.write(disk, NAME, bytes);
+        redundancy.write(disk, NAME, bytes);
     }
 
     /**
@@ -145,7 +145,7 @@ record Manifest(
         return out.flip();
     }
 
-    private static Manifest decode(ByteBuffer in, String where) {
+    static Manifest decode(ByteBuffer in, String where) {
         int end = in.limit() - Integer.BYTES;
         if (in.getLong(0) != MAGIC || in.getInt(end) != checksum(in, end)) {
             throw corrupt(where, "its checksum or its first bytes are wrong");

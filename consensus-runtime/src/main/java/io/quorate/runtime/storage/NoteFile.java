@@ -35,7 +35,8 @@ final class NoteFile {
         }
     }
 
-    static void write(Disk disk, UUID incarnation, int group, Bytes note) throws IOException {
+    static void write(Disk disk, UUID incarnation, int group, Bytes note, Redundancy redundancy)
+            throws IOException {
         ByteBuffer out = WalFormat.allocate(HEADER_BYTES + note.size() + Integer.BYTES);
         out.putLong(MAGIC);
         out.putLong(incarnation.getMostSignificantBits());
@@ -43,7 +44,7 @@ final class NoteFile {
         out.putInt(group);
         note.copyTo(out);
         out.putInt(checksum(out, out.position()));
-        AtomicFile.write(disk, name(group), out.flip());
+        redundancy.write(disk, name(group), out.flip());
     }
 
     /**

@@ -27,6 +27,10 @@ final class PublishedSnapshot {
         this.info = info;
     }
 
+    String name() {
+        return name;
+    }
+
     SnapshotInfo info() {
         return info;
     }

@@ -26,6 +26,7 @@ final class SegmentFiles implements AutoCloseable {
 
     private final Disk disk;
     private final long segmentBytes;
+    private final Redundancy redundancy;
     private Manifest manifest;
     private final TreeMap<Long, Segment> inUse = new TreeMap<>();
     private final ArrayDeque<Segment> spares = new ArrayDeque<>();
@@ -35,7 +36,8 @@ final class SegmentFiles implements AutoCloseable {
 
     private boolean closed;
 
-    SegmentFiles(Disk disk, long segmentBytes, Manifest manifest) {
+    SegmentFiles(Disk disk, long segmentBytes, Manifest manifest, Redundancy redundancy) {
+        this.redundancy = redundancy;
         this.disk = disk;
         this.segmentBytes = segmentBytes;
         this.manifest = manifest;
@@ -63,12 +65,16 @@ final class SegmentFiles implements AutoCloseable {
         }
     }
 
+    Redundancy redundancy() {
+        return redundancy;
+    }
+
     synchronized Manifest manifest() {
         return manifest;
     }
 
     synchronized void write(Manifest newManifest) throws IOException {
-        newManifest.writeTo(disk);
+        newManifest.writeTo(disk, redundancy);
         manifest = newManifest;
     }
 
@@ -179,6 +185,7 @@ final class SegmentFiles implements AutoCloseable {
             dead.remove();
             segment.close();
             checkGivenUp(segment.name());
+            redundancy.released(segment.number());
             if (retired.size() < RETIRED_MAX && segment.size() == segmentBytes) {
                 retired.add(segment.name());
             } else {
@@ -202,5 +209,6 @@ final class SegmentFiles implements AutoCloseable {
         for (Segment segment : spares) {
             segment.close();
         }
+        redundancy.close();
     }
 }

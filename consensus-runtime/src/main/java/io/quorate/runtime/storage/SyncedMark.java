@@ -1,9 +1,11 @@
 package io.quorate.runtime.storage;
 
 import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
 import io.quorate.runtime.Invariant;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import java.util.UUID;
 
 /**
@@ -25,6 +27,7 @@ final class SyncedMark implements AutoCloseable {
     private final DiskFile file;
     private final ByteBuffer sector = WalFormat.allocate(WalFormat.SECTOR);
     private Mark mark;
+    private Reach reach;
 
     /** The copy to write: the other one is durable. */
     private int copy;
@@ -49,10 +52,29 @@ final class SyncedMark implements AutoCloseable {
         }
     }
 
-    /** A copy as it was read; its mark has batch -1 if it is damaged. */
-    private record Copy(Mark mark, long writes) {
+    /**
+     * The bound of the log from above, which a repair needs. Only a storage with {@link Redundancy}
+     * writes it.
+     *
+     * @param segment no later segment was written to; 0 if the last writer kept no redundancy
+     * @param isClosed whether nothing was written after the mark
+     */
+    record Reach(long segment, boolean isClosed) {
 
-        static final Copy DAMAGED = new Copy(new Mark(0, 0, -1), -1);
+        static final Reach UNKNOWN = new Reach(0, false);
+
+        boolean isKnown() {
+            return segment > 0;
+        }
+    }
+
+    /** The content of the file. */
+    record Stored(Mark mark, Reach reach) {}
+
+    /** A copy as it was read; its mark has batch -1 if it is damaged. */
+    private record Copy(Mark mark, long writes, Reach reach) {
+
+        static final Copy DAMAGED = new Copy(new Mark(0, 0, -1), -1, Reach.UNKNOWN);
 
         boolean isDamaged() {
             return mark.batch < 0;
@@ -64,6 +86,7 @@ final class SyncedMark implements AutoCloseable {
         this.file = file;
         this.mark = newest.mark;
         this.writes = newest.writes;
+        this.reach = newest.reach;
         this.copy = copy;
     }
 
@@ -71,7 +94,8 @@ final class SyncedMark implements AutoCloseable {
     static SyncedMark create(Disk disk, UUID incarnation) throws IOException {
         DiskFile file = disk.open(NAME, true);
         try {
-            SyncedMark created = new SyncedMark(incarnation, file, new Copy(Mark.NONE, 0), 0);
+            SyncedMark created =
+                    new SyncedMark(incarnation, file, new Copy(Mark.NONE, 0, Reach.UNKNOWN), 0);
             created.renew();
             created.settleBoth();
             return created;
@@ -111,6 +135,34 @@ final class SyncedMark implements AutoCloseable {
         }
     }
 
+    /** The content of the file; empty if it is missing, or both copies are damaged. */
+    static Optional<Stored> stored(Disk disk, UUID incarnation) throws IOException {
+        if (!disk.list().contains(NAME)) {
+            return Optional.empty();
+        }
+        try (SyncedMark opened = open(disk, incarnation)) {
+            return Optional.of(new Stored(opened.mark, opened.reach));
+        } catch (ConsensusException damaged) {
+            return Optional.empty();
+        }
+    }
+
+    /** Replaces the file by that of a log that was closed at {@code end}. Durable on return. */
+    static void replace(Disk disk, UUID incarnation, Mark end) throws IOException {
+        String temporary = NAME + AtomicFile.TEMPORARY_SUFFIX;
+        Copy closed = new Copy(end, 0, new Reach(end.segment, true));
+        AtomicFile.make(
+                disk,
+                temporary,
+                file -> {
+                    SyncedMark created = new SyncedMark(incarnation, file, closed, 0);
+                    created.renew();
+                    created.settleBoth();
+                });
+        disk.rename(temporary, NAME);
+        disk.sync();
+    }
+
     private static Copy read(DiskFile file, int copy, ByteBuffer sector, UUID incarnation)
             throws IOException {
         sector.clear();
@@ -124,12 +176,27 @@ final class SyncedMark implements AutoCloseable {
         return valid
                 ? new Copy(
                         new Mark(sector.getLong(24), sector.getLong(32), sector.getLong(40)),
-                        sector.getLong(48))
+                        sector.getLong(48),
+                        new Reach(sector.getLong(56), sector.getLong(64) != 0))
                 : Copy.DAMAGED;
     }
 
     Mark mark() {
         return mark;
+    }
+
+    /** Sets the reach that is written from now on. */
+    void reach(Reach newReach) {
+        reach = newReach;
+    }
+
+    /** Makes a reach durable in both copies, so that the loss of one brings back no older reach. */
+    void settle(Reach newReach) throws IOException {
+        if (!reach.equals(newReach)) {
+            reach = newReach;
+            advance(mark);
+            settleBoth();
+        }
     }
 
     /** Says that the log is synced up to there. Not durable. */
@@ -149,6 +216,7 @@ final class SyncedMark implements AutoCloseable {
         sector.putLong(16, incarnation.getLeastSignificantBits());
         sector.putLong(24, to.segment).putLong(32, to.end).putLong(40, to.batch);
         sector.putLong(48, writes);
+        sector.putLong(56, reach.segment).putLong(64, reach.isClosed ? 1 : 0);
         WalFormat.seal(sector);
         file.write((long) copy * WalFormat.SECTOR, sector);
     }

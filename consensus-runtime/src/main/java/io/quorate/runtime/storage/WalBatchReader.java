@@ -1,12 +1,14 @@
 package io.quorate.runtime.storage;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.ConsensusException;
 import io.quorate.runtime.Invariant;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Reads batches and records of the log, and describes the damage of broken ones. */
@@ -109,18 +111,18 @@ final class WalBatchReader {
             return "a record is cut";
         }
         int length = WalFormat.recordLength(batch, offset);
-        String name = name(batch, offset);
+
         if (length < 1 || length > bodyEnd - offset - WalFormat.RECORD_HEADER) {
-            return name + ": its length of " + length + " bytes is damaged";
+            return name(batch, offset) + ": its length of " + length + " bytes is damaged";
         }
         Place place = segment.place(at + offset);
         if (!WalFormat.isRecord(batch, offset, place, length)) {
-            return name + ": its checksum is wrong";
+            return name(batch, offset) + ": its checksum is wrong";
         }
         int payloadEnd = offset + WalFormat.RECORD_HEADER + length;
         int end = offset + WalFormat.recordSize(length);
         if (end > bodyEnd || !WalFormat.isZero(batch, payloadEnd, end)) {
-            return name + ": the bytes behind it are damaged";
+            return name(batch, offset) + ": the bytes behind it are damaged";
         }
         return null;
     }
@@ -156,5 +158,22 @@ final class WalBatchReader {
                     "the record of group " + group + " with LSN " + lsn + " is damaged");
         }
         return Bytes.wrap(bytes, WalFormat.RECORD_HEADER, length);
+    }
+
+    /** As {@link #payload(RecordIndex.Entry, int, long)}. */
+    static Bytes payload(Segment segment, Item item) throws IOException {
+        return payload(
+                new RecordIndex.Entry(segment, item.offset(), item.length()),
+                item.group(),
+                item.lsn());
+    }
+
+    /** Reads a record whose place is known; empty if it is damaged. */
+    static Optional<Bytes> intactPayload(Segment segment, Item item) throws IOException {
+        try {
+            return Optional.of(payload(segment, item));
+        } catch (ConsensusException damaged) {
+            return Optional.empty();
+        }
     }
 }

@@ -22,20 +22,22 @@ final class WalFiles {
             TreeMap<Integer, FileSnapshotStore> snapshots) {}
 
     /** Reads and checks all files before it changes any. */
-    static Opened open(Disk disk, StorageContext context, UUID opening) throws IOException {
+    static Opened open(Disk disk, StorageContext context, UUID opening, Redundancy redundancy)
+            throws IOException {
         long segmentBytes = WalStorageProvider.segmentBytes(context.settings());
+        redundancy.prepare(context);
         List<String> names = disk.list();
         if (!names.contains(Manifest.NAME)) {
             checkNothingIsThere(disk, names);
-            Manifest.initial(Identity.of(context, opening)).writeTo(disk);
+            Manifest.initial(Identity.of(context, opening)).writeTo(disk, Redundancy.NONE);
         }
         Manifest manifest = Manifest.read(disk, context);
         if (manifest.lastSegment() < manifest.firstSegment()) {
-            return make(disk, manifest, segmentBytes);
+            return make(disk, manifest, segmentBytes, redundancy);
         }
-        TreeMap<Integer, FileSnapshotStore> snapshots = FileSnapshotStore.openAll(disk);
+        TreeMap<Integer, FileSnapshotStore> snapshots = FileSnapshotStore.openAll(disk, redundancy);
         try {
-            return recover(disk, manifest, segmentBytes, snapshots);
+            return recover(disk, manifest, segmentBytes, snapshots, redundancy);
         } catch (IOException | RuntimeException e) {
             FileSnapshotStore.closeAll(snapshots.values());
             throw e;
@@ -46,16 +48,20 @@ final class WalFiles {
             Disk disk,
             Manifest manifest,
             long segmentBytes,
-            TreeMap<Integer, FileSnapshotStore> snapshots)
+            TreeMap<Integer, FileSnapshotStore> snapshots,
+            Redundancy redundancy)
             throws IOException {
         WalRecovery recovery = WalRecovery.read(disk, manifest);
         try {
-            SegmentFiles files = new SegmentFiles(disk, segmentBytes, manifest);
+            SegmentFiles files = new SegmentFiles(disk, segmentBytes, manifest, redundancy);
             LogWriter writer = recovery.repair(files, segmentBytes);
             removeLeftovers(disk, manifest);
             for (FileSnapshotStore store : snapshots.values()) {
                 store.removeLeftovers();
+                store.current()
+                        .ifPresent(snapshot -> redundancy.snapshotIs(store.group(), snapshot));
             }
+            redundancy.recovered(manifest, recovery.segments());
             return new Opened(files, writer, new TreeMap<>(recovery.groups()), snapshots);
         } catch (IOException | RuntimeException e) {
             recovery.close();
@@ -64,10 +70,12 @@ final class WalFiles {
     }
 
     /** Makes the files of a new log. After a crash before the end, the next start does it again. */
-    private static Opened make(Disk disk, Manifest manifest, long segmentBytes) throws IOException {
+    private static Opened make(
+            Disk disk, Manifest manifest, long segmentBytes, Redundancy redundancy)
+            throws IOException {
         SyncedMark mark = SyncedMark.create(disk, manifest.identity().incarnation());
         disk.sync();
-        SegmentFiles files = new SegmentFiles(disk, segmentBytes, manifest);
+        SegmentFiles files = new SegmentFiles(disk, segmentBytes, manifest, redundancy);
         files.prepare();
         removeLeftovers(disk, files.manifest());
         LogWriter writer = new LogWriter(files, mark, null, 0, 1);
@@ -105,6 +113,7 @@ final class WalFiles {
                 || name.equals(SyncedMark.NAME)
                 || WalFormat.isSegmentName(name)
                 || NoteFile.isName(name)
+                || RedundantFiles.isName(name)
                 || name.endsWith(AtomicFile.TEMPORARY_SUFFIX)
                 || FileSnapshotStore.isSnapshotName(name);
     }

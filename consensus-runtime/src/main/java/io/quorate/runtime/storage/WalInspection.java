@@ -70,7 +70,8 @@ final class WalInspection {
     private static StorageReport read(ReadOnlyDisk disk, RecordVisitor visitor) throws IOException {
         Manifest manifest = Manifest.readAny(disk);
         visitor.onEngine(manifest.identity().engine());
-        TreeMap<Integer, FileSnapshotStore> snapshots = FileSnapshotStore.openAll(disk);
+        TreeMap<Integer, FileSnapshotStore> snapshots =
+                FileSnapshotStore.openAll(disk, Redundancy.NONE);
         WalRecovery recovery = null;
         try {
             if (manifest.lastSegment() >= manifest.firstSegment()) {

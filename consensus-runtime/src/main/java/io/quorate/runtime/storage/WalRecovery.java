@@ -118,6 +118,9 @@ final class WalRecovery {
         for (GroupLog log : groups.values()) {
             log.recoveryDone();
         }
+        Segment last = segments.get(end.segment());
+        files.redundancy().checkEnd(last, end.at());
+        mark.reach(files.redundancy().reach(last.number(), false));
         mark.renew();
         renewHeaders();
         secureLastBatch();

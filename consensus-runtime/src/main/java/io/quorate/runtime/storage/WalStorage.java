@@ -105,7 +105,13 @@ public final class WalStorage implements Storage {
      */
     public static WalStorage open(
             Disk disk, StorageContext context, Executor walLane, UUID opening) {
-        return open(disk, context, new WalLanes(walLane, walLane, walLane), opening, () -> {});
+        return open(
+                disk,
+                context,
+                new WalLanes(walLane, walLane, walLane),
+                opening,
+                Redundancy.NONE,
+                () -> {});
     }
 
     /**
@@ -114,9 +120,14 @@ public final class WalStorage implements Storage {
      * @param onClose run when it is closed
      */
     static WalStorage open(
-            Disk disk, StorageContext context, WalLanes lanes, UUID opening, Runnable onClose) {
+            Disk disk,
+            StorageContext context,
+            WalLanes lanes,
+            UUID opening,
+            Redundancy redundancy,
+            Runnable onClose) {
         try {
-            WalFiles.Opened opened = WalFiles.open(disk, context, opening);
+            WalFiles.Opened opened = WalFiles.open(disk, context, opening, redundancy);
             WalStorage storage = new WalStorage(disk, context, opened, lanes, opening, onClose);
             storage.inBackground(storage.files::prepare);
             return storage;
@@ -147,6 +158,11 @@ public final class WalStorage implements Storage {
         if (group < 0) {
             throw new IllegalArgumentException("group " + group + " is below 0");
         }
+        try {
+            files.redundancy().logOpens(files.manifest());
+        } catch (IOException e) {
+            throw failed("the log of group " + group + " cannot be opened", e);
+        }
         GroupLog records = groups.computeIfAbsent(group, key -> new GroupLog(key, 1));
         WalLog log =
                 new WalLog(
@@ -166,7 +182,8 @@ public final class WalStorage implements Storage {
 
     @Override
     public synchronized SnapshotStore snapshots(int group) {
-        return snapshots.computeIfAbsent(group, key -> FileSnapshotStore.empty(disk, key));
+        return snapshots.computeIfAbsent(
+                group, key -> FileSnapshotStore.empty(disk, key, files.redundancy()));
     }
 
     @Override
@@ -182,7 +199,7 @@ public final class WalStorage implements Storage {
     public void putNote(int group, Bytes note) {
         NoteFile.checkSize(note);
         try {
-            NoteFile.write(disk, incarnation, group, note);
+            NoteFile.write(disk, incarnation, group, note, files.redundancy());
         } catch (DiskFullException e) {
             throw new ConsensusException(
                     new ConsensusError.DiskFull(
@@ -214,6 +231,18 @@ public final class WalStorage implements Storage {
     private ConsensusException failed(String what, IOException e) {
         return new ConsensusException(
                 new ConsensusError.StorageFailed(disk.description() + ": " + what + ": " + e), e);
+    }
+
+    Manifest manifest() {
+        return files.manifest();
+    }
+
+    synchronized Optional<GroupLog> records(int group) {
+        return Optional.ofNullable(groups.get(group));
+    }
+
+    synchronized List<FileSnapshotStore> snapshotStores() {
+        return new ArrayList<>(snapshots.values());
     }
 
     private synchronized List<WalLog> openLogs() {
@@ -298,7 +327,7 @@ public final class WalStorage implements Storage {
         }
         lane.close();
         try {
-            closeSnapshots();
+            FileSnapshotStore.closeAll(snapshotStores());
             files.close();
         } catch (IOException e) {
             // All is durable, or the log has failed. A file that cannot be closed changes nothing.
@@ -306,13 +335,5 @@ public final class WalStorage implements Storage {
         } finally {
             onClose.run();
         }
-    }
-
-    private void closeSnapshots() throws IOException {
-        List<FileSnapshotStore> stores;
-        synchronized (this) {
-            stores = new ArrayList<>(snapshots.values());
-        }
-        FileSnapshotStore.closeAll(stores);
     }
 }

@@ -21,6 +21,12 @@ public final class WalStorageProvider implements StorageProvider {
     static final String SEGMENT_BYTES = "segment_bytes";
     static final String BATCH_BYTES = "batch_bytes";
 
+    /** The setting that turns the repair of a server's files on. */
+    public static final String REPAIR = "repair";
+
+    /** The setting for the pace of the scrub. */
+    public static final String SCRUB_SHARE = "scrub_share";
+
     static long segmentBytes(Settings settings) {
         return WalFormat.toSector(settings.size(SEGMENT_BYTES));
     }
@@ -50,7 +56,15 @@ public final class WalStorageProvider implements StorageProvider {
                         4 << 20,
                         4 << 10,
                         64 << 20,
-                        "How much one sync makes durable, unless one record is larger."));
+                        "How much one sync makes durable, unless one record is larger."),
+                Setting.bool(
+                        REPAIR,
+                        true,
+                        "Whether a server repairs damaged files instead of stopping."),
+                Setting.fraction(
+                        SCRUB_SHARE,
+                        0.003,
+                        "The share of its time in which a server checks its files for damage; 0 for none."));
     }
 
     @Override
@@ -63,7 +77,7 @@ public final class WalStorageProvider implements StorageProvider {
         try {
             FileDisk disk = FileDisk.in(context.directory());
             DirectoryLock lock = DirectoryLock.of(disk.directory());
-            return open(disk, context, lock::close);
+            return open(disk, context, Redundancy.NONE, lock::close);
         } catch (IOException e) {
             throw failed(context, "cannot be opened", e);
         }
@@ -73,17 +87,18 @@ public final class WalStorageProvider implements StorageProvider {
     public Storage openForTrial(StorageContext context) {
         try {
             OverlayDisk disk = new OverlayDisk(WalInspection.unused(context.directory()));
-            return open(disk, context, disk::close);
+            return open(disk, context, Redundancy.NONE, disk::close);
         } catch (IOException e) {
             throw failed(context, "cannot be read", e);
         }
     }
 
-    private static Storage open(Disk disk, StorageContext context, Closeable held) {
+    static WalStorage open(
+            Disk disk, StorageContext context, Redundancy redundancy, Closeable held) {
         WalThreads threads = new WalThreads("wal-" + context.node(), held);
         try {
             return WalStorage.open(
-                    disk, context, threads.lanes(), UUID.randomUUID(), threads::close);
+                    disk, context, threads.lanes(), UUID.randomUUID(), redundancy, threads::close);
         } catch (RuntimeException | Error e) {
             threads.close();
             throw e;
@@ -113,7 +128,7 @@ public final class WalStorageProvider implements StorageProvider {
         return WalInspection.of(directory, visitor);
     }
 
-    private static ConsensusException failed(StorageContext context, String what, IOException e) {
+    static ConsensusException failed(StorageContext context, String what, IOException e) {
         return new ConsensusException(
                 new ConsensusError.StorageFailed(context.directory() + " " + what + ": " + e), e);
     }

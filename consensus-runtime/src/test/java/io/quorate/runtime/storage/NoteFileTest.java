@@ -17,7 +17,7 @@ class NoteFileTest {
 
     private static TestDisk noted() throws IOException {
         TestDisk disk = new TestDisk();
-        NoteFile.write(disk, INCARNATION, 2, NOTE);
+        NoteFile.write(disk, INCARNATION, 2, NOTE, Redundancy.NONE);
         return disk;
     }
 

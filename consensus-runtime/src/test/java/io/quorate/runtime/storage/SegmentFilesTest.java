@@ -27,7 +27,7 @@ class SegmentFilesTest {
     /** Returns false if there are no more than {@code change} changes. */
     private static boolean failsAt(int change) throws IOException {
         TestDisk disk = new TestDisk().failAt(change);
-        try (SegmentFiles files = new SegmentFiles(disk, 16 << 10, EMPTY)) {
+        try (SegmentFiles files = new SegmentFiles(disk, 16 << 10, EMPTY, Redundancy.NONE)) {
             try {
                 files.prepare();
             } catch (IOException e) {

@@ -96,7 +96,8 @@ final class WalNode {
         ArrayDeque<Runnable> later = new ArrayDeque<>();
         WalLanes lanes = new WalLanes(tasks::add, later::add, tasks::add);
         return new WalNode(
-                WalStorage.open(disk, context(segmentBytes), lanes, INCARNATION, () -> {}),
+                WalStorage.open(
+                        disk, context(segmentBytes), lanes, INCARNATION, Redundancy.NONE, () -> {}),
                 tasks,
                 later);
     }

@@ -1,0 +1,183 @@
+package io.quorate.runtime.repair;
+
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
+import io.quorate.api.NodeId;
+import io.quorate.runtime.storage.DamagedStorage;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+
+/**
+ * The repair of a storage, before any engine runs on it. Meanwhile the node only exchanges commands
+ * and snapshots: it neither votes nor confirms. It waits as long as no peer has what it lacks.
+ */
+public final class Repair implements AutoCloseable {
+
+    private static final long TICK_NANOS = 100_000_000L;
+    private static final long REPORT_NANOS = 10_000_000_000L;
+
+    private final DamagedStorage storage;
+    private final RepairLink link;
+    private final Lender lender;
+    private final Consumer<String> progress;
+    private final List<PeerSearch> searches = new ArrayList<>();
+    private final CompletableFuture<Optional<String>> outcome = new CompletableFuture<>();
+    private long reportNanos;
+
+    /**
+     * @param progress takes what the node does or waits for, as the rest of a sentence
+     */
+    public Repair(DamagedStorage storage, RepairLink link, Consumer<String> progress) {
+        this.storage = storage;
+        this.link = link;
+        this.progress = progress;
+        this.lender = new Lender(storage, link);
+    }
+
+    /**
+     * Begins the repair.
+     *
+     * @param damage the reason why the node did not start
+     * @param applied the position of the state machine
+     * @return completes on the loop lane: with the data that the repair took, for people; with
+     *     nothing if further damage calls for another repair; or with the failure of the disk
+     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Corrupt} if no repair
+     *     helps
+     */
+    public CompletionStage<Optional<String>> start(
+            ConsensusError.Corrupt damage, long applied, List<NodeId> peers) {
+        storage.formats()
+                .forEach(
+                        (log, format) ->
+                                searches.add(
+                                        new PeerSearch(
+                                                new RepairPlan(
+                                                        storage,
+                                                        log,
+                                                        format,
+                                                        needsSnapshot(log, applied)),
+                                                link,
+                                                peers,
+                                                progress)));
+        Optional<RepairPlan> open = incomplete().map(PeerSearch::plan);
+        if (open.isEmpty() && !storage.has(damage)) {
+            throw damage.asException();
+        }
+        if (open.isPresent() && peers.isEmpty()) {
+            throw storage.refusal("it lacks " + open.get().lack() + ", and the node has no peer");
+        }
+        open.ifPresent(plan -> progress.accept("asks its peers for " + plan.lack()));
+        reportNanos = link.lanes().nanoTime();
+        link.listen((from, message) -> run(() -> receive(from, message)));
+        link.lanes().loop(this::tick);
+        return outcome;
+    }
+
+    /** The state is restored from the snapshot of the newest engine that has one with a state. */
+    private boolean needsSnapshot(int log, long applied) {
+        boolean hasNewer =
+                storage.formats().tailMap(log + 1).keySet().stream()
+                        .flatMap(later -> storage.snapshots(later).current().stream())
+                        .anyMatch(snapshot -> snapshot.size() > 0);
+        return !hasNewer
+                && storage.snapshots(log)
+                        .current()
+                        .filter(snapshot -> snapshot.position() > applied)
+                        .isPresent();
+    }
+
+    private Optional<PeerSearch> incomplete() {
+        return searches.stream().filter(search -> !search.plan().isComplete()).findFirst();
+    }
+
+    /** The position up to which a peer's snapshot would help; 0 if nothing is missing. */
+    public long awaitedPosition() {
+        return incomplete().map(search -> search.plan().snapshotMin()).orElse(0L);
+    }
+
+    private void receive(NodeId from, RepairMessage message) throws IOException {
+        lender.answer(from, message);
+        for (PeerSearch search : searches) {
+            search.take(from, message);
+        }
+    }
+
+    private void tick() {
+        run(this::report);
+        if (!outcome.isDone()) {
+            link.lanes().loopAfter(TICK_NANOS, this::tick);
+        }
+    }
+
+    private void report() {
+        long now = link.lanes().nanoTime();
+        if (now - reportNanos >= REPORT_NANOS) {
+            reportNanos = now;
+            lender.endIdleLoans();
+            incomplete()
+                    .filter(search -> !search.isFetchingSnapshot())
+                    .ifPresent(
+                            search ->
+                                    progress.accept(
+                                            "still waits for "
+                                                    + search.plan().lack()
+                                                    + "; start the other members, with a version that repairs. If none has these data, replace this node or restore a backup"));
+        }
+    }
+
+    private interface Step {
+        void run() throws IOException;
+    }
+
+    private void run(Step step) {
+        if (outcome.isDone()) {
+            return;
+        }
+        try {
+            step.run();
+            incomplete().ifPresent(PeerSearch::advance);
+            if (incomplete().isEmpty()) {
+                finish();
+            }
+        } catch (DamagedAgainException e) {
+            progress.accept("begins again: " + e.getMessage());
+            outcome.complete(Optional.empty());
+        } catch (IOException e) {
+            outcome.completeExceptionally(
+                    new ConsensusException(
+                            new ConsensusError.StorageFailed("the log cannot be repaired: " + e),
+                            e));
+        } catch (RuntimeException | Error e) {
+            outcome.completeExceptionally(e);
+        }
+    }
+
+    private void finish() throws IOException {
+        Map<Integer, RepairPlan> plans = new TreeMap<>();
+        List<String> fetched = new ArrayList<>();
+        for (PeerSearch search : searches) {
+            plans.put(search.plan().log(), search.plan());
+            fetched.addAll(search.fetched());
+        }
+        storage.replace(plans);
+        outcome.complete(
+                Optional.of(
+                        fetched.isEmpty()
+                                ? "the node's own files"
+                                : String.join(" and ", fetched)));
+    }
+
+    /** Ends the link's lanes. The storage and the transport stay open. */
+    @Override
+    public void close() {
+        link.close();
+        lender.close();
+    }
+}

@@ -1,0 +1,186 @@
+package io.quorate.runtime.repair;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.LogFormat;
+import io.quorate.api.SnapshotStore;
+import io.quorate.runtime.storage.DamagedStorage;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeSet;
+import java.util.zip.CRC32C;
+
+/**
+ * The records that a repaired log will have, and the source of each of their commands: an intact
+ * record of this node, or a peer.
+ */
+final class RepairPlan implements DamagedStorage.Replacement {
+
+    private static final int RUNS_MAX = 1_024;
+
+    /** The place of a fetched command in the scratch file. */
+    private record Fetched(long offset, int size, int checksum) {}
+
+    private final DamagedStorage storage;
+    private final int log;
+    private final LogFormat format;
+    private final boolean needsSnapshot;
+    private final Map<CommandId, Long> intactLsns = new HashMap<>();
+    private final Map<CommandId, Fetched> fetched = new HashMap<>();
+    private final TreeSet<CommandId> missing = new TreeSet<>();
+    private List<Bytes> outlines = List.of();
+    private Map<CommandId, Bytes> lastRead = Map.of();
+
+    /**
+     * @param needsSnapshot whether the state machine will be restored from the log's snapshot
+     */
+    RepairPlan(DamagedStorage storage, int log, LogFormat format, boolean needsSnapshot) {
+        this.storage = storage;
+        this.log = log;
+        this.format = format;
+        this.needsSnapshot = needsSnapshot;
+        long lsn = storage.firstLsn(log);
+        for (Bytes outline : storage.outlines(log)) {
+            if (storage.isIntact(log, lsn)) {
+                for (CommandId id : CommandId.commandsIn(outline, format).keySet()) {
+                    intactLsns.put(id, lsn);
+                }
+            }
+            lsn++;
+        }
+        renew();
+    }
+
+    int log() {
+        return log;
+    }
+
+    SnapshotStore snapshots() {
+        return storage.snapshots(log);
+    }
+
+    /** Plans for the current snapshot. */
+    void renew() {
+        try {
+            outlines = format.compact(storage.outlines(log), snapshots().current());
+        } catch (IllegalArgumentException e) {
+            throw storage.refusal(String.valueOf(e.getMessage()));
+        }
+        missing.clear();
+        outlines.forEach(
+                outline ->
+                        CommandId.commandsIn(outline, format).keySet().stream()
+                                .filter(
+                                        id ->
+                                                !intactLsns.containsKey(id)
+                                                        && !fetched.containsKey(id))
+                                .forEach(missing::add));
+    }
+
+    boolean lacksSnapshot() {
+        return needsSnapshot && snapshots().isDamaged();
+    }
+
+    boolean isComplete() {
+        return missing.isEmpty() && !lacksSnapshot();
+    }
+
+    /** The lowest position of a snapshot that helps. */
+    long snapshotMin() {
+        return lacksSnapshot()
+                ? snapshots().current().orElseThrow().position()
+                : missing.last().position();
+    }
+
+    /** The first of the missing commands. */
+    List<RepairMessage.Run> missingRuns() {
+        ArrayDeque<RepairMessage.Run> runs = new ArrayDeque<>();
+        for (CommandId id : missing) {
+            RepairMessage.Run last = runs.peekLast();
+            boolean continues =
+                    last != null && last.epoch() == id.epoch() && last.last() + 1 == id.position();
+            if (!continues && runs.size() == RUNS_MAX) {
+                break;
+            }
+            runs.addLast(
+                    new RepairMessage.Run(
+                            continues ? runs.removeLast().first() : id.position(),
+                            id.position(),
+                            id.epoch()));
+        }
+        return List.copyOf(runs);
+    }
+
+    /** Keeps a peer's command, and returns whether it was missing. */
+    boolean take(CommandId id, Bytes command) throws IOException {
+        if (!missing.remove(id)) {
+            return false;
+        }
+        long offset = storage.scratch().size();
+        storage.scratch().write(offset, command.asByteBuffer());
+        fetched.put(id, new Fetched(offset, command.size(), checksum(command)));
+        return true;
+    }
+
+    int fetchedCount() {
+        return fetched.size();
+    }
+
+    /** The data that an incomplete plan lacks, for people. */
+    String lack() {
+        return lacksSnapshot()
+                ? "a snapshot at position " + snapshotMin() + " or later"
+                : missing.size()
+                        + " of the commands at positions "
+                        + missing.first().position()
+                        + " to "
+                        + missing.last().position();
+    }
+
+    @Override
+    public int size() {
+        return outlines.size();
+    }
+
+    @Override
+    public Bytes get(int index) throws IOException {
+        Bytes outline = outlines.get(index);
+        Map<CommandId, Bytes> commands = CommandId.commandsIn(outline, format);
+        for (Map.Entry<CommandId, Bytes> command : commands.entrySet()) {
+            command.setValue(read(command.getKey()));
+        }
+        return format.substitute(
+                outline,
+                (position, epoch, empty) ->
+                        Objects.requireNonNull(commands.get(new CommandId(position, epoch))));
+    }
+
+    private Bytes read(CommandId id) throws IOException {
+        Fetched place = fetched.get(id);
+        if (place != null) {
+            byte[] bytes = new byte[place.size];
+            storage.scratch().read(place.offset, ByteBuffer.wrap(bytes));
+            if (checksum(Bytes.wrap(bytes)) != place.checksum) {
+                throw new DamagedAgainException(id);
+            }
+            return Bytes.wrap(bytes);
+        }
+        if (!lastRead.containsKey(id)) {
+            Bytes record =
+                    storage.record(log, Objects.requireNonNull(intactLsns.get(id)))
+                            .orElseThrow(() -> new DamagedAgainException(id));
+            lastRead = CommandId.commandsIn(record, format);
+        }
+        return Objects.requireNonNull(lastRead.get(id));
+    }
+
+    private static int checksum(Bytes bytes) {
+        CRC32C crc = new CRC32C();
+        bytes.update(crc);
+        return (int) crc.getValue();
+    }
+}

@@ -1,0 +1,142 @@
+package io.quorate.runtime.repair;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.ConsensusEngine;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
+import io.quorate.api.LogFormat;
+import io.quorate.api.NodeId;
+import io.quorate.api.Settings;
+import io.quorate.api.StorageContext;
+import io.quorate.api.StorageProvider;
+import io.quorate.api.Transport;
+import io.quorate.runtime.generation.Engines;
+import io.quorate.runtime.generation.StoredEngines;
+import io.quorate.runtime.generation.StoredGroup;
+import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.storage.DamagedStorage;
+import io.quorate.runtime.storage.RepairableStorage;
+import io.quorate.runtime.storage.WalStorageProvider;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.UUID;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The storage {@code wal} of a node with one group, with its repair and upkeep on real files and
+ * threads.
+ */
+public final class RepairableGroup {
+
+    private static final Duration TICK = Duration.ofSeconds(2);
+
+    /** Creates the transport for a repair, not yet started. */
+    @FunctionalInterface
+    public interface Connector {
+        /** The arguments are those of the node's handshake. */
+        Transport connect(UUID incarnation, String firstEngine);
+    }
+
+    private final StorageContext context;
+    private final int group;
+    private final Engines engines;
+    private @Nullable RepairableStorage opened;
+
+    /**
+     * @param context as for {@link StoredGroup#open}
+     */
+    public RepairableGroup(StorageContext context, int group, Engines engines) {
+        this.context = context;
+        this.group = group;
+        this.engines = engines;
+    }
+
+    /** Whether a storage of this kind, with these settings, is repaired. */
+    public static boolean isOn(StorageProvider provider, Settings settings) {
+        return provider instanceof WalStorageProvider && settings.bool(WalStorageProvider.REPAIR);
+    }
+
+    private SortedMap<Integer, LogFormat> formats(
+            String owner, IntFunction<Optional<Bytes>> notes) {
+        return StoredEngines.read(owner, notes, group)
+                .formats(name -> engines.needed(name).logFormat());
+    }
+
+    /**
+     * Opens the storage, as {@link StoredGroup#open} does.
+     *
+     * @param repaired takes a sentence for each file that is restored from its copy, now or later
+     */
+    public StoredGroup open(Consumer<String> repaired) {
+        return StoredGroup.open(
+                owned -> {
+                    opened = RepairableStorage.open(owned, this::formats, repaired);
+                    return opened.storage();
+                },
+                context,
+                group);
+    }
+
+    /** Starts the upkeep of the storage that was opened last. */
+    public Upkeep startUpkeep(ConsensusEngine engine, Transport transport, Upkeep.Owner owner) {
+        Upkeep.Pace pace =
+                new Upkeep.Pace(TICK, context.settings().fraction(WalStorageProvider.SCRUB_SHARE));
+        Upkeep upkeep =
+                new Upkeep(Objects.requireNonNull(opened), engine, link(transport), pace, owner);
+        upkeep.start();
+        return upkeep;
+    }
+
+    private RepairLink link(Transport transport) {
+        return new RepairLink(
+                context.cluster(),
+                context.node(),
+                transport,
+                Lanes.withThreads("repair-" + context.node()));
+    }
+
+    /**
+     * Runs a {@link Repair} of the closed storage, and waits for its outcome.
+     *
+     * @throws ConsensusException with {@link ConsensusError.Corrupt} if no repair helps, {@link
+     *     ConsensusError.StorageFailed}, or {@link ConsensusError.Closed} if the thread is
+     *     interrupted
+     */
+    public Optional<String> repair(
+            ConsensusError.Corrupt damage,
+            long applied,
+            List<NodeId> peers,
+            Connector connector,
+            Consumer<String> progress) {
+        try (DamagedStorage storage = DamagedStorage.open(context, this::formats);
+                Transport transport =
+                        connector.connect(
+                                storage.incarnation(),
+                                StoredEngines.read(storage.owner(), storage::note, group).first());
+                Repair repair = new Repair(storage, link(transport), progress)) {
+            transport.start();
+            return repair.start(damage, applied, peers).toCompletableFuture().get();
+        } catch (IOException e) {
+            throw failed(e);
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof ConsensusException known ? known : failed(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ConsensusException(new ConsensusError.Closed(), e);
+        }
+    }
+
+    private ConsensusException failed(Exception cause) {
+        return new ConsensusException(
+                new ConsensusError.StorageFailed(
+                        context.directory() + " cannot be repaired: " + cause),
+                cause);
+    }
+}

@@ -1,0 +1,192 @@
+package io.quorate.runtime.repair;
+
+import io.quorate.api.ConsensusEngine;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
+import io.quorate.api.EngineStatus;
+import io.quorate.api.NodeId;
+import io.quorate.api.SnapshotInfo;
+import io.quorate.runtime.storage.RepairableStorage;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The part of repairs that runs beside an engine: it scrubs the node's files, replaces a damaged
+ * snapshot, and helps damaged peers.
+ */
+public final class Upkeep implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Upkeep.class);
+    private static final int SNAPSHOT_PAUSE_TICKS = 5;
+    private static final long PAUSE_NANOS_MAX = 300_000_000_000L;
+    private static final int BLANKS_MAX = 1_024;
+
+    /** The node around it. Called on any thread. */
+    public interface Owner {
+
+        /**
+         * Checks the next part of the state machine's files, and returns its size.
+         *
+         * @throws ConsensusException with {@link ConsensusError.Corrupt} if they are damaged
+         */
+        long scrubState();
+
+        /** Proposes a command that changes nothing. */
+        void proposeBlank();
+
+        /** Damage was repaired while the node ran. */
+        void repaired(String what);
+
+        /**
+         * The node has to stop. After {@link ConsensusError.Corrupt}, its next start repairs it.
+         */
+        void stop(ConsensusError why);
+    }
+
+    /**
+     * The pace of the scrub.
+     *
+     * @param tick the shortest time between two steps
+     * @param share the share of the time that the steps take; 0 for no scrub
+     */
+    public record Pace(Duration tick, double share) {}
+
+    private final RepairableStorage storage;
+    private final ConsensusEngine engine;
+    private final RepairLink link;
+    private final Pace pace;
+    private final Owner owner;
+    private final Lender lender;
+    private final AtomicLong scrubbedBytes = new AtomicLong();
+    private long scrubNanos;
+    private long damagedTicks;
+    private boolean isStopping;
+
+    /** Does nothing before {@link #start}. */
+    public Upkeep(
+            RepairableStorage storage,
+            ConsensusEngine engine,
+            RepairLink link,
+            Pace pace,
+            Owner owner) {
+        this.storage = storage;
+        this.engine = engine;
+        this.link = link;
+        this.pace = pace;
+        this.owner = owner;
+        this.lender = new Lender(storage, link);
+    }
+
+    /** Begins, once the engine has started. */
+    public void start() {
+        scrubNanos = link.lanes().nanoTime() + pace.tick.toNanos();
+        link.listen(this::receive);
+        link.lanes().loop(this::tick);
+    }
+
+    /** The bytes that the scrub has checked so far. */
+    public long scrubbedBytes() {
+        return scrubbedBytes.get();
+    }
+
+    private void receive(NodeId from, RepairMessage message) {
+        lender.answer(from, message);
+        if (message instanceof RepairMessage.Search search
+                && search.fromLsn() == 0
+                && storage.formats().containsKey(search.log())
+                && search.snapshotMin()
+                        > lender.snapshot(search.log()).map(SnapshotInfo::position).orElse(0L)) {
+            reachSnapshotAt(search.snapshotMin());
+        }
+    }
+
+    /** A command that only the damaged node had no longer matters once its position is decided. */
+    private void reachSnapshotAt(long position) {
+        EngineStatus status = engine.status();
+        if (status.applied() >= position) {
+            engine.snapshot();
+        } else if (status.leading()) {
+            for (long left = Math.min(BLANKS_MAX, position - status.decided()); left > 0; left--) {
+                owner.proposeBlank();
+            }
+        }
+    }
+
+    private void tick() {
+        if (isStopping) {
+            return;
+        }
+        link.lanes().loopAfter(pace.tick.toNanos(), this::tick);
+        try {
+            storage.syncOutlines();
+        } catch (IOException e) {
+            stop(
+                    new ConsensusError.StorageFailed(
+                            "the outlines of the log cannot be synced: " + e));
+            return;
+        }
+        lender.endIdleLoans();
+        long begun = link.lanes().nanoTime();
+        if (pace.share > 0 && begun - scrubNanos >= 0) {
+            scrub();
+            scrubNanos =
+                    begun
+                            + Math.min(
+                                    PAUSE_NANOS_MAX,
+                                    (long) ((link.lanes().nanoTime() - begun) / pace.share));
+        }
+        replaceDamagedSnapshot();
+    }
+
+    private void scrub() {
+        try {
+            scrubbedBytes.addAndGet(owner.scrubState());
+        } catch (ConsensusException e) {
+            stop(e.error());
+            return;
+        } catch (UncheckedIOException e) {
+            LOG.warn("the scrub skips a file of the state: {}", e.getMessage());
+        }
+        try {
+            scrubbedBytes.addAndGet(storage.scrub());
+        } catch (ConsensusException e) {
+            LOG.warn("the scrub has found damage: {}", e.getMessage());
+            isStopping = true;
+            // With a snapshot, the repair needs no peer for the commands that were applied.
+            engine.snapshot().whenComplete((position, failure) -> owner.stop(e.error()));
+        } catch (IOException e) {
+            LOG.warn("the scrub skips a file: {}", e.toString());
+        }
+    }
+
+    private void stop(ConsensusError why) {
+        isStopping = true;
+        owner.stop(why);
+    }
+
+    private void replaceDamagedSnapshot() {
+        if (storage.formats().keySet().stream()
+                .anyMatch(log -> storage.snapshots(log).isDamaged())) {
+            if (damagedTicks == 0) {
+                LOG.warn("the snapshot is damaged or missing, so another one is taken");
+            }
+            if (damagedTicks++ % SNAPSHOT_PAUSE_TICKS == 0) {
+                engine.snapshot();
+            }
+        } else if (damagedTicks > 0) {
+            damagedTicks = 0;
+            owner.repaired("the snapshot was damaged or missing, and a new one has replaced it");
+        }
+    }
+
+    /** Ends the link's lanes. Call this before the storage is closed. */
+    @Override
+    public void close() {
+        link.close();
+        lender.close();
+    }
+}

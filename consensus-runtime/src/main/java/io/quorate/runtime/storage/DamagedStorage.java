@@ -1,0 +1,252 @@
+package io.quorate.runtime.storage;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
+import io.quorate.api.LogFormat;
+import io.quorate.api.SnapshotStore;
+import io.quorate.api.StorageContext;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** A storage that is open for its repair. No engine can use it. Used by one thread at a time. */
+public final class DamagedStorage implements Holdings, AutoCloseable {
+
+    private static final String SCRATCH = "repair" + AtomicFile.TEMPORARY_SUFFIX;
+
+    /** The records that take the place of a log. */
+    public interface Replacement {
+
+        /** Their number. */
+        int size();
+
+        /** One of them, from 0 up. */
+        Bytes get(int index) throws IOException;
+    }
+
+    private final Disk disk;
+    private final Manifest manifest;
+    private final RedundantFiles redundancy;
+    private final long segmentBytes;
+    private final LogSurvey survey;
+    private final TreeMap<Integer, FileSnapshotStore> snapshots = new TreeMap<>();
+    private @Nullable DirectoryLock lock;
+    private @Nullable DiskFile scratch;
+
+    private DamagedStorage(
+            Disk disk, Manifest manifest, RedundantFiles redundancy, long segmentBytes) {
+        this.disk = disk;
+        this.manifest = manifest;
+        this.redundancy = redundancy;
+        this.segmentBytes = segmentBytes;
+        this.survey = new LogSurvey(disk, manifest, redundancy);
+    }
+
+    /** As {@link #open(Disk, StorageContext, LogFormats)}, in the directory of the context. */
+    public static DamagedStorage open(StorageContext context, LogFormats formats)
+            throws IOException {
+        FileDisk disk = FileDisk.in(context.directory());
+        DirectoryLock lock = DirectoryLock.of(disk.directory());
+        try {
+            DamagedStorage storage = open(disk, context, formats);
+            storage.lock = lock;
+            return storage;
+        } catch (IOException | RuntimeException e) {
+            lock.close();
+            throw e;
+        }
+    }
+
+    /**
+     * Reads a storage that {@link RepairableStorage} has tried to open, whichever engine it belongs
+     * to.
+     *
+     * @throws ConsensusException with {@link ConsensusError.Corrupt} if it cannot know what it has
+     *     lost
+     */
+    public static DamagedStorage open(Disk disk, StorageContext context, LogFormats formats)
+            throws IOException {
+        if (!disk.list().contains(Manifest.NAME)) {
+            throw refusal(disk, "its manifest is missing");
+        }
+        Manifest manifest = Manifest.readAny(disk);
+        manifest.ownedBy(context.engine()).identity().checkOwner(context, disk.description());
+        DamagedStorage storage =
+                new DamagedStorage(
+                        disk,
+                        manifest,
+                        new RedundantFiles(disk, formats, unused -> {}),
+                        WalStorageProvider.segmentBytes(context.settings()));
+        try {
+            storage.read();
+            return storage;
+        } catch (IOException | RuntimeException e) {
+            storage.close();
+            throw e;
+        }
+    }
+
+    private void read() throws IOException {
+        Optional<SyncedMark.Stored> mark = SyncedMark.stored(disk, incarnation());
+
+        if (mark.isPresent() && !mark.get().reach().isKnown()) {
+            throw refusal(disk, "it was last written by a node without repair");
+        }
+
+        redundancy.logOpens(manifest);
+        if (formats().isEmpty()) {
+            throw refusal(disk, "its engine cannot repair a log");
+        }
+        survey.run(mark);
+        // Even without a mark, the survey has shown that the last writer kept the redundancy.
+        redundancy.restoreFromCopies();
+        NoteFile.checkAll(disk, incarnation());
+        snapshots.putAll(FileSnapshotStore.openAll(disk, redundancy));
+    }
+
+    private static ConsensusException refusal(Disk disk, String why) {
+        return new ConsensusError.Corrupt(disk.description(), 0, why).asException();
+    }
+
+    /** The error that ends the repair of this storage for good. */
+    public ConsensusException refusal(String why) {
+        return refusal(disk, why);
+    }
+
+    /** See {@link io.quorate.api.Storage#incarnation}. */
+    public UUID incarnation() {
+        return manifest.identity().incarnation();
+    }
+
+    /** Whether the damage is in a file of this storage. */
+    public boolean has(ConsensusError.Corrupt damage) {
+        return damage.file().startsWith(disk.description() + "/");
+    }
+
+    /** The engine that the storage belongs to. */
+    public String owner() {
+        return manifest.identity().engine();
+    }
+
+    /** See {@link io.quorate.api.Storage#note}. */
+    public Optional<Bytes> note(int group) {
+        return redundancy.note(manifest.identity(), group);
+    }
+
+    @Override
+    public SortedMap<Integer, LogFormat> formats() {
+        return redundancy.formats();
+    }
+
+    @Override
+    public long firstLsn(int log) {
+        return survey.firstLsn(log);
+    }
+
+    @Override
+    public long lastLsn(int log) {
+        return firstLsn(log) + survey.records(log).size() - 1;
+    }
+
+    @Override
+    public Optional<Bytes> record(int log, long lsn) throws IOException {
+        LogSurvey.Surveyed record = survey.records(log).get((int) (lsn - firstLsn(log)));
+        Segment segment = record.intactIn();
+        return segment == null
+                ? Optional.empty()
+                : WalBatchReader.intactPayload(segment, record.item());
+    }
+
+    /** Whether a record was intact when the storage was opened. */
+    public boolean isIntact(int log, long lsn) {
+        return survey.records(log).get((int) (lsn - firstLsn(log))).intactIn() != null;
+    }
+
+    @Override
+    public SnapshotStore snapshots(int log) {
+        return snapshots.computeIfAbsent(
+                log, group -> FileSnapshotStore.empty(disk, group, redundancy));
+    }
+
+    /** The outlines of all records of a log, intact or not. */
+    public List<Bytes> outlines(int log) {
+        List<Bytes> outlines =
+                survey.records(log).stream().map(LogSurvey.Surveyed::outline).toList();
+        if (outlines.contains(Bytes.EMPTY)) {
+            throw refusal("a record of log " + log + " has no outline");
+        }
+        return outlines;
+    }
+
+    /** A file for the time of the repair. */
+    public DiskFile scratch() throws IOException {
+        if (scratch == null) {
+            scratch = disk.open(SCRATCH, true);
+            scratch.setSize(0);
+        }
+        return scratch;
+    }
+
+    /**
+     * Replaces all logs in one durable step. Only {@link #close} may follow.
+     *
+     * @param replacements one for each log that has a format
+     */
+    public void replace(Map<Integer, ? extends Replacement> replacements) throws IOException {
+
+        try (LogRewrite rewrite =
+                new LogRewrite(disk, manifest, redundancy, segmentBytes, survey.lastBatch())) {
+            for (int log : survey.logs()) {
+                Replacement records =
+                        replacements.containsKey(log) ? replacements.get(log) : withoutEngine(log);
+                // Peers compare the last LSN with the one that they know, to detect an old copy.
+                long first = Math.max(1, lastLsn(log) - records.size() + 1);
+                rewrite.begin(log, first);
+                for (int i = 0; i < records.size(); i++) {
+                    rewrite.add(log, first + i, records.get(i));
+                }
+            }
+            rewrite.commit();
+        }
+    }
+
+    /**
+     * A log that was given up needs no records; those of the next engine are their own outlines.
+     */
+    private Replacement withoutEngine(int log) {
+        List<Bytes> records = log < formats().lastKey() ? List.of() : outlines(log);
+        return new Replacement() {
+            @Override
+            public int size() {
+                return records.size();
+            }
+
+            @Override
+            public Bytes get(int index) {
+                return records.get(index);
+            }
+        };
+    }
+
+    @Override
+    public void close() throws IOException {
+        try {
+            survey.close();
+            FileSnapshotStore.closeAll(snapshots.values());
+            redundancy.outlines().closeFile();
+            if (scratch != null) {
+                scratch.close();
+            }
+        } finally {
+            if (lock != null) {
+                lock.close();
+            }
+        }
+    }
+}

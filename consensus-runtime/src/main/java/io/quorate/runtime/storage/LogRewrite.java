@@ -1,0 +1,119 @@
+package io.quorate.runtime.storage;
+
+import io.quorate.api.Bytes;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A log in new segments that takes the place of a damaged one.
+ *
+ * <p>Invariant: the old segments do not change, and count until the manifest lists the new ones. So
+ * a crash leaves one log or the other.
+ */
+final class LogRewrite implements AutoCloseable {
+
+    private static final int BATCH_BYTES = 1 << 20;
+
+    private final Disk disk;
+    private final Manifest old;
+    private final RedundantFiles redundancy;
+    private final long segmentBytes;
+    private final WalBatchWriter batch = new WalBatchWriter();
+    private final TreeMap<Integer, Long> firstLsns = new TreeMap<>();
+    private @Nullable Segment segment;
+    private long at;
+    private long lastBatch;
+    private boolean isBegun;
+
+    LogRewrite(
+            Disk disk, Manifest old, RedundantFiles redundancy, long segmentBytes, long lastBatch)
+            throws IOException {
+        this.disk = disk;
+        this.old = old;
+        this.redundancy = redundancy;
+        this.segmentBytes = segmentBytes;
+        this.lastBatch = lastBatch;
+        // An earlier attempt may have written other batches to the same places.
+        redundancy.remove(name -> OutlineFiles.isUnlisted(name, old));
+    }
+
+    /** Sets the LSN of the first record of a log, which may have none. */
+    void begin(int log, long firstLsn) {
+        firstLsns.put(log, firstLsn);
+    }
+
+    void add(int log, long lsn, Bytes record) throws IOException {
+        int size = WalFormat.recordSize(record.size());
+        if (isBegun && (batch.size() > BATCH_BYTES || !fits((long) batch.size() + size))) {
+            writeBatch();
+        }
+        if (!isBegun) {
+            beginBatch(size);
+        }
+        batch.add(log, lsn, record);
+        redundancy.added(log, lsn, record);
+    }
+
+    private boolean fits(long bytes) {
+        return segment != null && at + WalFormat.toSector(bytes) <= segment.size();
+    }
+
+    private void beginBatch(int body) throws IOException {
+        long size = WalFormat.batchSize(body);
+        if (!fits(size)) {
+            long number = 1 + (segment == null ? old.lastSegment() : segment.number());
+            endSegment();
+            segment =
+                    Segment.create(
+                            disk,
+                            old.identity().incarnation(),
+                            number,
+                            Math.max(segmentBytes, WalFormat.FIRST_BATCH + size));
+            at = WalFormat.FIRST_BATCH;
+        }
+        batch.begin(Objects.requireNonNull(segment), at, ++lastBatch);
+        isBegun = true;
+    }
+
+    private void writeBatch() throws IOException {
+        Segment in = Objects.requireNonNull(segment);
+        ByteBuffer bytes = batch.finish();
+        long end = at + bytes.remaining();
+        in.write(at, bytes);
+        redundancy.synced(in, lastBatch, at, end);
+        at = end;
+        isBegun = false;
+    }
+
+    private void endSegment() throws IOException {
+        if (segment != null) {
+            segment.sync();
+            segment.close();
+        }
+    }
+
+    /** Makes the new segments the log. The next start removes the old ones. */
+    void commit() throws IOException {
+        if (!isBegun) {
+            beginBatch(0);
+        }
+        writeBatch();
+        long last = Objects.requireNonNull(segment).number();
+        endSegment();
+        redundancy.outlines().sync();
+        new Manifest(old.identity(), old.lastSegment() + 1, last, firstLsns)
+                .writeTo(disk, redundancy);
+        SyncedMark.replace(
+                disk, old.identity().incarnation(), new SyncedMark.Mark(last, at, lastBatch));
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (segment != null) {
+            segment.close();
+        }
+    }
+}

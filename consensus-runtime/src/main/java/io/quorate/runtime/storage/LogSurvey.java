@@ -1,0 +1,227 @@
+package io.quorate.runtime.storage;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a damaged log together with its outlines, and establishes every record that it had. Changes
+ * nothing.
+ *
+ * <p>It succeeds only if the batches follow each other without a gap, each intact or outlined, and
+ * no further one can have been synced.
+ */
+final class LogSurvey implements AutoCloseable {
+
+    /**
+     * A record of the log.
+     *
+     * @param intactIn its segment; null if the record is damaged
+     */
+    record Surveyed(WalBatchReader.Item item, Bytes outline, @Nullable Segment intactIn) {}
+
+    private final Disk disk;
+    private final Manifest manifest;
+    private final RedundantFiles redundancy;
+    private final TreeMap<Long, Segment> segments = new TreeMap<>();
+    private final TreeMap<Integer, List<Surveyed>> logs = new TreeMap<>();
+    private SyncedMark.Mark end = SyncedMark.Mark.NONE;
+    private boolean isLastIntact = true;
+    private boolean isLastOutlined;
+
+    LogSurvey(Disk disk, Manifest manifest, RedundantFiles redundancy) {
+        this.disk = disk;
+        this.manifest = manifest;
+        this.redundancy = redundancy;
+        manifest.released().keySet().forEach(log -> logs.put(log, new ArrayList<>()));
+    }
+
+    /**
+     * Reads all segments.
+     *
+     * @param mark empty if it is lost
+     * @throws ConsensusException with {@link ConsensusError.Corrupt} if a record may be unknown
+     */
+    void run(Optional<SyncedMark.Stored> mark) throws IOException {
+        for (long number = manifest.firstSegment(); number <= manifest.lastSegment(); number++) {
+            open(number);
+            walk(number);
+        }
+        if (mark.isPresent()) {
+            checkEnd(mark.get());
+        } else if (isLastOutlined) {
+            checkTail(manifest.lastSegment());
+        } else {
+            throw unknown(
+                    manifest.lastSegment(),
+                    0,
+                    "the file '"
+                            + SyncedMark.NAME
+                            + "' is lost, and no outline shows the end of the log");
+        }
+    }
+
+    Set<Integer> logs() {
+        return logs.keySet();
+    }
+
+    /** The records of a log, from {@link #firstLsn} on. */
+    List<Surveyed> records(int log) {
+        return logs.getOrDefault(log, List.of());
+    }
+
+    long firstLsn(int log) {
+        return manifest.released().getOrDefault(log, 1L);
+    }
+
+    long lastBatch() {
+        return end.batch();
+    }
+
+    private void open(long number) throws IOException {
+        if (!disk.list().contains(WalFormat.segmentName(number))) {
+            return;
+        }
+        try {
+            segments.put(number, Segment.open(disk, manifest.identity().incarnation(), number));
+        } catch (ConsensusException unusable) {
+            // It counts as lost.
+        }
+    }
+
+    private void walk(long number) throws IOException {
+        Segment segment = segments.get(number);
+        NavigableMap<Long, OutlineFormat.Batch> outlines =
+                redundancy.outlines().read(manifest.identity().incarnation(), number);
+        long at = WalFormat.FIRST_BATCH;
+        while (take(number, at, outlines.get(at))) {
+            at = end.end();
+        }
+        boolean goesOn =
+                outlines.ceilingKey(at) != null
+                        || (segment != null
+                                && SegmentRest.of(segment, at, at + WalFormat.SECTOR).header()
+                                        >= 0);
+        if (goesOn) {
+            throw unknown(number, at, "a batch is lost together with its outline");
+        }
+    }
+
+    /** Takes the batch at an offset, and returns whether there is one. */
+    private boolean take(long number, long at, OutlineFormat.@Nullable Batch outlined)
+            throws IOException {
+        Segment segment = segments.get(number);
+        if (outlined != null) {
+            follow(number, at, outlined.number(), outlined.end());
+            for (OutlineFormat.Outlined record : outlined.records()) {
+                boolean isIntact =
+                        segment != null
+                                && WalBatchReader.intactPayload(segment, record.item()).isPresent();
+                add(new Surveyed(record.item(), record.outline(), isIntact ? segment : null));
+            }
+            isLastOutlined = true;
+            return true;
+        }
+        return segment != null && at < segment.size() && takeWithoutOutline(segment, at);
+    }
+
+    private boolean takeWithoutOutline(Segment segment, long at) throws IOException {
+        WalBatchReader.Found found = WalBatchReader.read(segment, at);
+        if (found.isHeader()) {
+            // Even a torn batch proves that the one before it was synced.
+            checkNext(segment.number(), at, found.number());
+            isLastOutlined = false;
+        }
+        if (!found.isWhole()) {
+            return false;
+        }
+        follow(segment.number(), at, found.number(), found.end());
+        for (WalBatchReader.Item item : found.items()) {
+            Bytes outline = redundancy.outline(item.group(), WalBatchReader.payload(segment, item));
+            add(new Surveyed(item, Bytes.wrap(outline.toByteArray()), segment));
+        }
+        return true;
+    }
+
+    private void follow(long segment, long at, long batch, long batchEnd) {
+        checkNext(segment, at, batch);
+        end = new SyncedMark.Mark(segment, batchEnd, batch);
+    }
+
+    private void checkNext(long segment, long at, long batch) {
+        boolean isNext =
+                end.batch() == 0 ? segment == manifest.firstSegment() : batch == end.batch() + 1;
+        if (!isNext) {
+            throw unknown(
+                    segment, at, "the batch before this one is lost together with its outline");
+        }
+    }
+
+    private void add(Surveyed record) {
+        WalBatchReader.Item item = record.item();
+        isLastIntact = record.intactIn() != null;
+        if (item.lsn() < firstLsn(item.group())) {
+            return;
+        }
+        List<Surveyed> log = logs.computeIfAbsent(item.group(), group -> new ArrayList<>());
+        if (item.lsn() != firstLsn(item.group()) + log.size()) {
+            throw unknown(
+                    end.segment(),
+                    item.offset(),
+                    "the records before LSN " + item.lsn() + " are lost");
+        }
+        log.add(record);
+    }
+
+    private void checkEnd(SyncedMark.Stored stored) throws IOException {
+        if (stored.mark().batch() > end.batch()) {
+            throw unknown(
+                    stored.mark().segment(),
+                    stored.mark().end(),
+                    "the last batch is lost together with its outline");
+        }
+        if (!stored.reach().isClosed() || !stored.mark().equals(end)) {
+            // After a crash at the end of a repair, the mark is still that of the old segments.
+            long reach = stored.reach().segment();
+            checkTail(
+                    stored.mark().segment() < manifest.firstSegment()
+                            ? manifest.lastSegment()
+                            : Math.min(reach, manifest.lastSegment()));
+        }
+    }
+
+    /** A crash may have lost the newest mark and outlines, so the log itself must show its end. */
+    private void checkTail(long reach) throws IOException {
+        long from = Math.max(end.segment(), manifest.firstSegment());
+        for (long number = from; number <= Math.max(from, reach); number++) {
+            Segment segment = segments.get(number);
+            if (segment == null || segment.isCut() || !segment.isNamed() || !isLastIntact) {
+                throw unknown(
+                        number,
+                        number == from ? end.end() : 0,
+                        "the end of the log is damaged after a crash, so later votes may be lost");
+            }
+        }
+    }
+
+    private ConsensusException unknown(long segment, long at, String why) {
+        return new ConsensusError.Corrupt(
+                        disk.description() + "/" + WalFormat.segmentName(segment), at, why)
+                .asException();
+    }
+
+    @Override
+    public void close() throws IOException {
+        for (Segment segment : segments.values()) {
+            segment.close();
+        }
+    }
+}

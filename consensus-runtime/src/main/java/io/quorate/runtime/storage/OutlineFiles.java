@@ -1,0 +1,124 @@
+package io.quorate.runtime.storage;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The files with the outlines of the segments. Thread-safe.
+ *
+ * <p>Invariant: an entry is written only after its batch is durable. Any entry may be absent, so no
+ * write of the log waits for a sync of these files.
+ */
+final class OutlineFiles {
+
+    private static final Logger LOG = LoggerFactory.getLogger(OutlineFiles.class);
+    private static final String PREFIX = "outline-";
+
+    private final Disk disk;
+    private final TreeSet<Long> unsynced = new TreeSet<>();
+    private @Nullable DiskFile file;
+    private long openSegment;
+    private long size;
+
+    OutlineFiles(Disk disk) {
+        this.disk = disk;
+    }
+
+    static boolean isName(String name) {
+        return name.startsWith(PREFIX);
+    }
+
+    /** Whether a file has the outlines of a segment that is no part of the log. */
+    static boolean isUnlisted(String name, Manifest manifest) {
+        return isName(name)
+                && (name.compareTo(name(manifest.firstSegment())) < 0
+                        || name.compareTo(name(manifest.lastSegment())) > 0);
+    }
+
+    private static String name(long segment) {
+        return PREFIX + WalFormat.hex(segment);
+    }
+
+    /** The intact entries of a segment, by the offset of their batch. */
+    NavigableMap<Long, OutlineFormat.Batch> read(UUID incarnation, long segment)
+            throws IOException {
+        try (DiskFile read = openIfThere(segment)) {
+            if (read == null) {
+                return new TreeMap<>();
+            }
+            byte[] bytes = new byte[Math.toIntExact(read.size())];
+            read.read(0, ByteBuffer.wrap(bytes));
+            return OutlineFormat.read(bytes, incarnation, segment);
+        }
+    }
+
+    private synchronized @Nullable DiskFile openIfThere(long segment) throws IOException {
+        return disk.list().contains(name(segment)) ? disk.open(name(segment), false) : null;
+    }
+
+    /** Adds an entry, unless the disk is full; the scrub adds it later then. */
+    synchronized void append(long segment, ByteBuffer entry) throws IOException {
+        try {
+            DiskFile open = file;
+            if (open == null || openSegment != segment) {
+                closeFile();
+                open = disk.open(name(segment), true);
+                file = open;
+                openSegment = segment;
+                size = open.size();
+            }
+            int length = entry.remaining();
+            open.write(size, entry);
+            size += length;
+            unsynced.add(segment);
+        } catch (DiskFullException e) {
+            LOG.debug("there is no room for an outline of segment {}", segment, e);
+        }
+    }
+
+    /** Makes the entries durable. Appends go on meanwhile. */
+    void sync() throws IOException {
+        List<Long> segments = takeUnsynced();
+        for (long segment : segments) {
+            try (DiskFile written = openIfThere(segment)) {
+                if (written != null) {
+                    written.sync();
+                }
+            } catch (DiskFullException e) {
+                // No later sync would write the same bytes, so the scrub begins another file.
+                remove(segment);
+            }
+        }
+        if (!segments.isEmpty()) {
+            disk.sync();
+        }
+    }
+
+    private synchronized List<Long> takeUnsynced() {
+        List<Long> segments = List.copyOf(unsynced);
+        unsynced.clear();
+        return segments;
+    }
+
+    synchronized void remove(long segment) throws IOException {
+        closeFile();
+        disk.remove(name(segment));
+    }
+
+    /** The next append opens its file again, or creates it if it was lost. */
+    synchronized void closeFile() throws IOException {
+        DiskFile open = file;
+        file = null;
+        if (open != null) {
+            open.close();
+        }
+    }
+}

@@ -1,0 +1,124 @@
+package io.quorate.runtime.storage;
+
+import io.quorate.api.Bytes;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.zip.CRC32C;
+
+/**
+ * The bytes of the outlines of a segment, little endian: an entry for each synced batch, in any
+ * order, with any bytes between them.
+ *
+ * <pre>
+ * entry                              record
+ *   0  magic               int         0  group               int
+ *   4  checksum            int         4  length in the log   int
+ *   8  size of the entry   int         8  LSN                 long
+ *  12  offset of the batch int        16  size of the outline int
+ *  16  end of the batch    int        20  outline
+ *  20  number of the batch long
+ *  28  records
+ * </pre>
+ *
+ * <p>The checksum is a CRC32C of the batch's {@link Place}, and of the entry from byte 8 on.
+ */
+final class OutlineFormat {
+
+    private static final int MAGIC = 0x314c_4f51;
+    private static final int CHECKSUM_AT = 4;
+    private static final int SIZE_AT = 8;
+    private static final int OFFSET_AT = 12;
+    private static final int END_AT = 16;
+    private static final int NUMBER_AT = 20;
+    private static final int ENTRY_HEADER = 28;
+    private static final int RECORD_HEADER = 20;
+
+    private OutlineFormat() {}
+
+    /** The place of a record in its segment, and its outline; that is empty if it has none. */
+    record Outlined(WalBatchReader.Item item, Bytes outline) {}
+
+    /** The entry of a batch. */
+    record Batch(long number, long at, long end, Bytes body) {
+
+        List<Outlined> records() {
+            ByteBuffer in = body.asByteBuffer().order(ByteOrder.LITTLE_ENDIAN);
+            List<Outlined> records = new ArrayList<>();
+            long offset = at + WalFormat.BATCH_HEADER;
+            while (in.hasRemaining()) {
+                int group = in.getInt();
+                int length = in.getInt();
+                long lsn = in.getLong();
+                byte[] outline = new byte[in.getInt()];
+                in.get(outline);
+                records.add(
+                        new Outlined(
+                                new WalBatchReader.Item(group, lsn, offset, length),
+                                Bytes.wrap(outline)));
+                offset += WalFormat.recordSize(length);
+            }
+            return records;
+        }
+    }
+
+    /** The intact entries of a file, by the offset of their batch. */
+    static NavigableMap<Long, Batch> read(byte[] file, UUID incarnation, long segment) {
+        ByteBuffer in = ByteBuffer.wrap(file).order(ByteOrder.LITTLE_ENDIAN);
+        NavigableMap<Long, Batch> batches = new TreeMap<>();
+        int at = 0;
+        while (at + ENTRY_HEADER <= file.length) {
+            int size = in.getInt(at + SIZE_AT);
+            long offset = in.getInt(at + OFFSET_AT);
+            boolean isEntry =
+                    in.getInt(at) == MAGIC
+                            && size >= ENTRY_HEADER
+                            && size <= file.length - at
+                            && in.getInt(at + CHECKSUM_AT)
+                                    == checksum(
+                                            in, at, size, new Place(incarnation, segment, offset));
+            if (isEntry) {
+                Bytes body = Bytes.wrap(file, at + ENTRY_HEADER, size - ENTRY_HEADER);
+                batches.put(
+                        offset,
+                        new Batch(
+                                in.getLong(at + NUMBER_AT), offset, in.getInt(at + END_AT), body));
+            }
+            at += isEntry ? size : 1;
+        }
+        return batches;
+    }
+
+    private static int checksum(ByteBuffer bytes, int at, int size, Place place) {
+        CRC32C crc = place.beginChecksum();
+        crc.update(bytes.duplicate().limit(at + size).position(at + SIZE_AT));
+        return (int) crc.getValue();
+    }
+
+    /** Encodes one entry after the other. Not thread-safe. */
+    static final class Writer {
+
+        private ByteBuffer buffer = WalFormat.allocate(WalFormat.SECTOR).position(ENTRY_HEADER);
+
+        void add(int group, long lsn, int length, Bytes outline) {
+            int size = RECORD_HEADER + outline.size();
+            if (buffer.remaining() < size) {
+                buffer = WalFormat.allocate(2 * buffer.capacity() + size).put(buffer.flip());
+            }
+            outline.copyTo(buffer.putInt(group).putInt(length).putLong(lsn).putInt(outline.size()));
+        }
+
+        /** The entry of the records that were added. Valid until the next one is added. */
+        ByteBuffer finish(Place place, long number, long end) {
+            int size = buffer.position();
+            buffer.putInt(0, MAGIC).putInt(SIZE_AT, size).putInt(OFFSET_AT, (int) place.offset());
+            buffer.putInt(END_AT, (int) end).putLong(NUMBER_AT, number);
+            buffer.putInt(CHECKSUM_AT, checksum(buffer, 0, size, place));
+            return buffer.position(ENTRY_HEADER).slice(0, size);
+        }
+    }
+}

@@ -1,0 +1,232 @@
+package io.quorate.runtime.storage;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.LogFormat;
+import io.quorate.api.SnapshotInfo;
+import io.quorate.api.StorageContext;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * The outlines of a storage's records, and the copies of its small files.
+ *
+ * <p>Invariant: they are used only if the mark has a known reach, or is lost and the last batch has
+ * an outline. A writer that does not keep them up to date clears the reach before it changes
+ * anything else.
+ */
+final class RedundantFiles implements Redundancy {
+
+    /** Records of a log without an engine yet are their own outlines, up to this size. */
+    private static final int WHOLE_BYTES_MAX = 64;
+
+    private final Disk disk;
+    private final LogFormats source;
+    private final Copies copies;
+    private final SnapshotHeaders headers;
+    private final OutlineFiles outlines;
+    private final OutlineFormat.Writer batch = new OutlineFormat.Writer();
+
+    /** By segment, the end of its last batch. */
+    private final NavigableMap<Long, Long> ends = new ConcurrentSkipListMap<>();
+
+    private volatile SortedMap<Integer, LogFormat> formats = new TreeMap<>();
+
+    /**
+     * @param repaired takes a sentence for each file that was restored from its copy
+     */
+    RedundantFiles(Disk disk, LogFormats source, Consumer<String> repaired) {
+        this.disk = disk;
+        this.source = source;
+        this.copies = new Copies(disk, repaired);
+        this.headers = new SnapshotHeaders(disk);
+        this.outlines = new OutlineFiles(disk);
+    }
+
+    static boolean isName(String name) {
+        return name.startsWith(Copies.PREFIX) || OutlineFiles.isName(name);
+    }
+
+    Copies copies() {
+        return copies;
+    }
+
+    OutlineFiles outlines() {
+        return outlines;
+    }
+
+    NavigableMap<Long, Long> ends() {
+        return ends;
+    }
+
+    SortedMap<Integer, LogFormat> formats() {
+        return formats;
+    }
+
+    @Override
+    public boolean isKept() {
+        return true;
+    }
+
+    @Override
+    public void prepare(StorageContext context) throws IOException {
+        Optional<Manifest> manifest = copies.manifest();
+        if (manifest.isEmpty()) {
+            return;
+        }
+        Identity identity = manifest.get().identity();
+        identity.checkOwner(context, disk.description());
+        Optional<SyncedMark.Stored> mark = SyncedMark.stored(disk, identity.incarnation());
+        if (mark.isEmpty()) {
+            return;
+        }
+        if (mark.get().reach().isKnown()) {
+            restoreFromCopies();
+        } else {
+            remove(RedundantFiles::isName);
+        }
+    }
+
+    void restoreFromCopies() throws IOException {
+        copies.restore();
+        copies.checkOriginals();
+        headers.restore();
+    }
+
+    /** Removes files, durably. */
+    void remove(Predicate<String> which) throws IOException {
+        List<String> names = disk.list().stream().filter(which).toList();
+        for (String name : names) {
+            disk.remove(name);
+        }
+        if (!names.isEmpty()) {
+            disk.sync();
+        }
+    }
+
+    @Override
+    public void checkEnd(Segment last, long at) throws IOException {
+        Place end = last.place(at);
+        if (outlines.read(end.incarnation(), end.segment()).ceilingKey(at) != null
+                || !outlines.read(end.incarnation(), end.segment() + 1).isEmpty()) {
+            throw last.corrupt(
+                    at, "a batch is damaged or missing, and its outline shows that it was synced");
+        }
+    }
+
+    @Override
+    public void recovered(Manifest manifest, List<Segment> segments) throws IOException {
+        remove(name -> OutlineFiles.isUnlisted(name, manifest));
+        copies.restore();
+        logOpens(manifest);
+        for (Segment segment : segments) {
+            ends.put(segment.number(), complete(segment, segment.size()));
+        }
+    }
+
+    /**
+     * Writes the outlines that the batches before {@code limit} lack.
+     *
+     * @return the end of the last batch
+     */
+    long complete(Segment segment, long limit) throws IOException {
+        Map<Long, OutlineFormat.Batch> known =
+                outlines.read(segment.place(0).incarnation(), segment.number());
+        OutlineFormat.Writer writer = new OutlineFormat.Writer();
+        long at = WalFormat.FIRST_BATCH;
+        while (at < limit) {
+            OutlineFormat.Batch outlined = known.get(at);
+            if (outlined != null) {
+                at = outlined.end();
+                continue;
+            }
+            WalBatchReader.Found found = WalBatchReader.read(segment, at);
+            if (!found.isWhole()) {
+                break;
+            }
+            for (WalBatchReader.Item item : found.items()) {
+                Bytes record = WalBatchReader.payload(segment, item);
+                writer.add(item.group(), item.lsn(), record.size(), outline(item.group(), record));
+            }
+            outlines.append(
+                    segment.number(),
+                    writer.finish(segment.place(at), found.number(), found.end()));
+            at = found.end();
+        }
+        return at;
+    }
+
+    @Override
+    public void logOpens(Manifest manifest) throws IOException {
+        Identity identity = manifest.identity();
+        try {
+            formats = source.byLog(identity.engine(), group -> note(identity, group));
+        } catch (UncheckedIOException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    Optional<Bytes> note(Identity identity, int group) {
+        try {
+            return NoteFile.read(disk, identity.incarnation(), group);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** The outline of a record; empty if it has none. */
+    Bytes outline(int group, Bytes record) {
+        LogFormat format = formats.get(group);
+        if (format != null) {
+            return format.outline(record);
+        }
+        return record.size() <= WHOLE_BYTES_MAX ? record : Bytes.EMPTY;
+    }
+
+    @Override
+    public void write(Disk unused, String name, ByteBuffer content) throws IOException {
+        copies.write(name, content);
+    }
+
+    @Override
+    public void added(int group, long lsn, Bytes record) {
+        batch.add(group, lsn, record.size(), outline(group, record));
+    }
+
+    @Override
+    public void synced(Segment segment, long number, long at, long end) throws IOException {
+        outlines.append(segment.number(), batch.finish(segment.place(at), number, end));
+        ends.put(segment.number(), end);
+    }
+
+    @Override
+    public void released(long segment) throws IOException {
+        ends.remove(segment);
+        outlines.remove(segment);
+    }
+
+    @Override
+    public void snapshotChanges(int group) throws IOException {
+        headers.remove(group);
+    }
+
+    @Override
+    public void snapshotIs(int group, SnapshotInfo snapshot) {
+        headers.keep(group, snapshot);
+    }
+
+    @Override
+    public void close() throws IOException {
+        outlines.closeFile();
+        outlines.sync();
+    }
+}

@@ -1,0 +1,123 @@
+package io.quorate.runtime.storage;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.ConsensusException;
+import io.quorate.api.LogFormat;
+import io.quorate.api.SnapshotStore;
+import io.quorate.api.Storage;
+import io.quorate.api.StorageContext;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.UUID;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+/**
+ * A {@link WalStorage} of one group that keeps the data for its own repair. When it is opened, it
+ * restores its small files from their copies, and accepts a snapshot whose state is damaged. For
+ * other damage there is {@link DamagedStorage}.
+ */
+public final class RepairableStorage implements Holdings {
+
+    private final WalStorage storage;
+    private final RedundantFiles redundancy;
+    private final LogScrub logScrub;
+    private final SnapshotScrub snapshotScrub;
+
+    private RepairableStorage(Disk disk, WalStorage storage, RedundantFiles redundancy) {
+        this.storage = storage;
+        this.redundancy = redundancy;
+        this.logScrub = new LogScrub(disk, storage::manifest, redundancy);
+        this.snapshotScrub = new SnapshotScrub(disk, storage::snapshotStores);
+    }
+
+    /**
+     * Opens a storage as {@link WalStorageProvider#open} does.
+     *
+     * @param repaired takes a sentence for each file that was restored from its copy
+     */
+    public static RepairableStorage open(
+            StorageContext context, LogFormats formats, Consumer<String> repaired) {
+        try {
+            FileDisk disk = FileDisk.in(context.directory());
+            DirectoryLock lock = DirectoryLock.of(disk.directory());
+            RedundantFiles redundancy = new RedundantFiles(disk, formats, repaired);
+            return new RepairableStorage(
+                    disk,
+                    WalStorageProvider.open(disk, context, redundancy, lock::close),
+                    redundancy);
+        } catch (IOException e) {
+            throw WalStorageProvider.failed(context, "cannot be opened", e);
+        }
+    }
+
+    /**
+     * The same without threads, as {@link WalStorage#open(Disk, StorageContext, Executor, UUID)}.
+     */
+    public static RepairableStorage open(
+            Disk disk,
+            StorageContext context,
+            Executor lane,
+            UUID opening,
+            LogFormats formats,
+            Consumer<String> repaired) {
+        RedundantFiles redundancy = new RedundantFiles(disk, formats, repaired);
+        WalLanes lanes = new WalLanes(lane, lane, lane);
+        return new RepairableStorage(
+                disk,
+                WalStorage.open(disk, context, lanes, opening, redundancy, () -> {}),
+                redundancy);
+    }
+
+    /** The storage for the engine. The caller closes it. */
+    public Storage storage() {
+        return storage;
+    }
+
+    /** Makes the outlines of all records so far durable. */
+    public void syncOutlines() throws IOException {
+        redundancy.outlines().sync();
+    }
+
+    /**
+     * Checks the small files, the next segment and the next part of a snapshot. A damaged snapshot
+     * shows in {@link SnapshotStore#isDamaged}. One call at a time.
+     *
+     * @return the number of bytes that were checked
+     * @throws ConsensusException with {@link ConsensusError.Corrupt} if the log is damaged
+     */
+    public long scrub() throws IOException {
+        redundancy.copies().restore();
+        return snapshotScrub.step() + logScrub.step();
+    }
+
+    @Override
+    public SortedMap<Integer, LogFormat> formats() {
+        return redundancy.formats();
+    }
+
+    @Override
+    public long firstLsn(int log) {
+        return storage.records(log).map(GroupLog::firstLsn).orElse(1L);
+    }
+
+    @Override
+    public long lastLsn(int log) {
+        return storage.records(log).map(GroupLog::durableLsn).orElse(0L);
+    }
+
+    @Override
+    public Optional<Bytes> record(int log, long lsn) {
+        try {
+            return storage.records(log).map(records -> records.read(lsn));
+        } catch (IllegalArgumentException | ConsensusException releasedOrDamaged) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public SnapshotStore snapshots(int log) {
+        return storage.snapshots(log);
+    }
+}

@@ -1,0 +1,84 @@
+package io.quorate.runtime.storage;
+
+import io.quorate.api.SnapshotInfo;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Copies of the headers of the current snapshots. They tell which snapshot was lost.
+ *
+ * <p>Invariant: a copy is removed before another snapshot becomes current, so it is right or
+ * absent.
+ */
+final class SnapshotHeaders {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotHeaders.class);
+    private static final String PREFIX = Copies.PREFIX + "header-";
+
+    private final Disk disk;
+
+    SnapshotHeaders(Disk disk) {
+        this.disk = disk;
+    }
+
+    void remove(int group) throws IOException {
+        disk.remove(PREFIX + group);
+        disk.sync();
+    }
+
+    /** Writes the copy, unless it is intact. The snapshot counts without it, too. */
+    void keep(int group, SnapshotInfo snapshot) {
+        try {
+            if (!read(PREFIX + group, group).equals(Optional.of(snapshot))) {
+                write(PREFIX + group, group, snapshot);
+            }
+        } catch (IOException e) {
+            LOG.debug("the header of the snapshot at {} has no copy yet", snapshot.position(), e);
+        }
+    }
+
+    /** Puts a snapshot without its state in the place of each one that has lost its header. */
+    void restore() throws IOException {
+        for (String name : disk.list()) {
+            if (name.matches(PREFIX + "[0-9]{1,10}")) {
+                restore(name, (int) Long.parseLong(name.substring(PREFIX.length())));
+            }
+        }
+    }
+
+    private void restore(String name, int group) throws IOException {
+        long newest =
+                disk.list().stream()
+                        .flatMap(each -> SnapshotFormat.FileName.parse(each).stream())
+                        .filter(file -> file.group() == group)
+                        .mapToLong(SnapshotFormat.FileName::number)
+                        .max()
+                        .orElse(0);
+        Optional<SnapshotInfo> copy = read(name, group);
+        long found =
+                read(new SnapshotFormat.FileName(group, newest).toString(), group)
+                        .map(SnapshotInfo::position)
+                        .orElse(0L);
+        if (copy.isPresent() && copy.get().position() > found) {
+            write(new SnapshotFormat.FileName(group, newest + 1).toString(), group, copy.get());
+        }
+    }
+
+    private Optional<SnapshotInfo> read(String name, int group) throws IOException {
+        if (!disk.list().contains(name)) {
+            return Optional.empty();
+        }
+        try (DiskFile file = disk.open(name, false)) {
+            return SnapshotFormat.readHeader(file, group);
+        }
+    }
+
+    private void write(String name, int group, SnapshotInfo snapshot) throws IOException {
+        ByteBuffer bytes =
+                WalFormat.allocate((int) SnapshotFormat.stateOffset(snapshot.header().size()));
+        AtomicFile.write(disk, name, bytes.put(SnapshotFormat.header(group, snapshot)).clear());
+    }
+}

@@ -1,0 +1,235 @@
+package io.quorate.runtime.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.LogFormat;
+import io.quorate.api.ReplicaLog;
+import io.quorate.api.SnapshotInfo;
+import io.quorate.api.Storage;
+import io.quorate.api.StorageContext;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** A damaged storage knows all records that it had, or refuses its repair. */
+class DamagedStorageTest {
+
+    private static final StorageContext CONTEXT = WalNode.context(16 << 10);
+    private static final String SEGMENT = WalFormat.segmentName(1);
+    private static final String OUTLINES = "outline-" + WalFormat.hex(1);
+    private static final List<Bytes> RECORDS =
+            List.of(Bytes.utf8("1:a"), Bytes.utf8("2:b"), Bytes.utf8("3:c"));
+    private static final List<Bytes> OUTLINED =
+            RECORDS.stream().map(record -> record.slice(0, 2)).toList();
+    private static final LogFormats FORMATS =
+            (owner, notes) -> new TreeMap<>(Map.of(0, new Numbered()));
+
+    /** A position, a colon and a command. */
+    private static final class Numbered implements LogFormat {
+        @Override
+        public Bytes substitute(Bytes record, Substitution substitution) {
+            return record.slice(0, 2)
+                    .concat(substitution.of(record.get(0), 1, record.slice(2, record.size())));
+        }
+
+        @Override
+        public List<Bytes> compact(List<Bytes> outlines, Optional<SnapshotInfo> snapshot) {
+            return outlines;
+        }
+    }
+
+    private final TestDisk disk = new TestDisk();
+
+    @Test
+    void everyFlippedByteOfAClosedLogCostsAtMostOneCommand() throws IOException {
+        written().storage().close();
+        for (int at = 0; at < 4 * WalFormat.SECTOR; at++) {
+            try (DamagedStorage storage = damaged(disk.copy().flip(SEGMENT, at, 1))) {
+                assertThat(storage.outlines(0)).isEqualTo(OUTLINED);
+                assertThat(IntStream.rangeClosed(1, 3).filter(lsn -> !storage.isIntact(0, lsn)))
+                        .hasSizeLessThan(2);
+            }
+        }
+    }
+
+    @Test
+    void aRecordThatIsLostWithItsOutlineIsNotGuessed() {
+        written().storage().close();
+        for (int at = 0; at < disk.bytes(OUTLINES).length; at++) {
+            assertRefused(
+                    disk.copy().without(SEGMENT).flip(OUTLINES, at, 1),
+                    "lost together with its outline");
+        }
+    }
+
+    @Test
+    void afterACrashTheEndOfTheLogMustBeIntact() throws IOException {
+        written();
+        assertRefused(disk.copy().without(SEGMENT), "later votes may be lost");
+        assertRefused(disk.copy().flip(SEGMENT, payloadOf(3), 1), "later votes may be lost");
+        assertRefused(
+                disk.copy()
+                        .replace(SEGMENT, Arrays.copyOf(disk.bytes(SEGMENT), 4 * WalFormat.SECTOR)),
+                "later votes may be lost");
+        assertThat(
+                        damaged(
+                                        disk.flip(SEGMENT, payloadOf(2), 1)
+                                                .without(WalFormat.segmentName(2)))
+                                .outlines(0))
+                .isEqualTo(OUTLINED);
+    }
+
+    @Test
+    void aSegmentThatWasBegunIsMissedEvenIfThePowerTookItsOutlines() throws IOException {
+        RepairableStorage storage = written();
+        storage.syncOutlines();
+        append(storage.storage(), Bytes.wrap(new byte[15 << 10]));
+        assertRefused(
+                afterPowerLoss().without(WalFormat.segmentName(2)), "later votes may be lost");
+    }
+
+    @Test
+    void anOutlineProvesTheSyncOfABatchWhoseMarkIsLost() throws IOException {
+        written().syncOutlines();
+        assertThatThrownBy(() -> open(afterPowerLoss().flip(SEGMENT, payloadOf(3), 1)))
+                .hasMessageContaining("its outline shows");
+    }
+
+    @Test
+    void copiesDoNotCountAfterAWriterThatDidNotKeepThem() {
+        written().storage().close();
+        try (Storage plain = WalNode.open(disk).storage) {
+            plain.putNote(0, Bytes.utf8("newer"));
+        }
+        assertRefused(disk.copy().without(SEGMENT), "a node without repair");
+        assertThatThrownBy(() -> open(disk.flip("note-0", 0, 1)).storage().note(0))
+                .hasMessageContaining("checksum");
+    }
+
+    @Test
+    void aLogWithoutOutlinesGetsThemWhenItIsOpened() throws IOException {
+        try (Storage plain = WalNode.open(disk).storage) {
+            RECORDS.forEach(record -> append(plain, record));
+        }
+        open(disk).storage().close();
+        assertThat(damaged(disk.without(SEGMENT)).outlines(0)).isEqualTo(OUTLINED);
+    }
+
+    @Test
+    void aNoteThatIsLostWithTheMarkComesBack() throws IOException {
+        written().storage().close();
+        assertThat(damaged(disk.without("note-0").without(SyncedMark.NAME)).note(0))
+                .contains(Bytes.utf8("note"));
+    }
+
+    @Test
+    void aLostNoteWithADamagedCopyIsNoFirstStart() {
+        written().storage().close();
+        assertThatThrownBy(() -> open(disk.without("note-0").flip("copy-of-note-0", 0, 1)))
+                .hasMessageContaining("its copy is damaged");
+    }
+
+    @Test
+    void theScrubWritesTheOutlinesForWhichThereWasNoRoom() throws IOException {
+        RepairableStorage storage = written();
+        disk.full = true;
+        append(storage.storage(), Bytes.utf8("4:d"));
+        disk.full = false;
+        storage.scrub();
+        storage.storage().close();
+        assertThat(damaged(disk.without(SEGMENT)).outlines(0)).hasSize(4);
+    }
+
+    @Test
+    void aRepairCanBeRepeatedWhereverThePowerGoes() throws IOException {
+        written().storage().close();
+        TestDisk counted = disk.without(SEGMENT).copy();
+        repair(counted);
+        for (int step = 0; step < counted.operations(); step++) {
+            TestDisk dying = disk.copy().dieBefore(step);
+            assertThatThrownBy(() -> repair(dying)).isInstanceOf(TestDisk.PowerLoss.class);
+            for (TestDisk.Fate fate : TestDisk.Fate.values()) {
+                TestDisk back = dying.afterCrash(fate, new Random(step));
+                repair(back);
+                List<Bytes> found = new ArrayList<>();
+                open(back)
+                        .storage()
+                        .openLog(0, new WalNode.Log())
+                        .replay((lsn, record) -> found.add(record));
+                assertThat(found).isEqualTo(RECORDS);
+            }
+        }
+    }
+
+    @Test
+    void outlinesKeepTheirBytes() {
+        written();
+        assertThat(Bytes.wrap(disk.bytes(OUTLINES), 0, 50).toHex())
+                .isEqualTo(
+                        "514f4c31af52dae53200000000020000000400000100000000000000"
+                                + "0000000003000000010000000000000002000000313a");
+    }
+
+    private static void repair(TestDisk disk) throws IOException {
+        DamagedStorage storage = damaged(disk);
+        assertThat(storage.outlines(0)).isEqualTo(OUTLINED);
+        storage.replace(
+                Map.of(
+                        0,
+                        new DamagedStorage.Replacement() {
+                            @Override
+                            public int size() {
+                                return RECORDS.size();
+                            }
+
+                            @Override
+                            public Bytes get(int index) {
+                                return RECORDS.get(index);
+                            }
+                        }));
+    }
+
+    private RepairableStorage written() {
+        RepairableStorage storage = open(disk);
+        storage.storage().putNote(0, Bytes.utf8("note"));
+        RECORDS.forEach(record -> append(storage.storage(), record));
+        return storage;
+    }
+
+    private TestDisk afterPowerLoss() {
+        return disk.afterCrash(TestDisk.Fate.LOST, new Random(1));
+    }
+
+    private static void append(Storage storage, Bytes record) {
+        try (ReplicaLog log = storage.openLog(0, new WalNode.Log())) {
+            log.append(List.of(record));
+        }
+    }
+
+    private static int payloadOf(int lsn) {
+        return lsn * WalFormat.SECTOR + WalFormat.BATCH_HEADER + WalFormat.RECORD_HEADER;
+    }
+
+    private static RepairableStorage open(TestDisk disk) {
+        return RepairableStorage.open(
+                disk, CONTEXT, Runnable::run, WalNode.INCARNATION, FORMATS, what -> {});
+    }
+
+    private static DamagedStorage damaged(TestDisk disk) throws IOException {
+        return DamagedStorage.open(disk, CONTEXT, FORMATS);
+    }
+
+    private static void assertRefused(TestDisk disk, String why) {
+        assertThatThrownBy(() -> damaged(disk)).hasMessageContainingAll("corrupt", why);
+        assertThat(disk.operations()).as("changes").isZero();
+    }
+}
