@@ -7,6 +7,7 @@ import io.quorate.paxos.core.PaxosBug;
 import io.quorate.paxos.core.PaxosConfig;
 import io.quorate.paxos.core.PaxosCore;
 import io.quorate.paxos.core.PaxosInvariant;
+import io.quorate.paxos.core.PaxosLogFormat;
 import io.quorate.paxos.core.PaxosMessage;
 import io.quorate.paxos.core.TamperedCore;
 import io.quorate.runtime.CoreFactory;
@@ -86,13 +87,14 @@ final class PaxosSimulation {
         }
         Function<NodeId, PaxosConfig> configs = configs(seed, false);
         return of(
-                leased(options, seed),
-                context ->
-                        new TamperedCore(
-                                context,
-                                configs.apply(context.self()),
-                                voters -> quorum,
-                                PaxosBug.NONE));
+                        leased(options, seed),
+                        context ->
+                                new TamperedCore(
+                                        context,
+                                        configs.apply(context.self()),
+                                        voters -> quorum,
+                                        PaxosBug.NONE))
+                .repairing(new PaxosLogFormat());
     }
 
     /** The world that this seed makes, under this kind of quorums. */
@@ -105,7 +107,8 @@ final class PaxosSimulation {
     private static Simulation<PaxosMessage> of(long seed, SimOptions options, Kind kind) {
         SimOptions operated = leased(operated(options, seed), seed);
         Function<NodeId, PaxosConfig> configs = configs(seed, operated.operated());
-        return of(operated, context -> core(kind, PaxosBug.NONE, configs, context));
+        return of(operated, context -> core(kind, PaxosBug.NONE, configs, context))
+                .repairing(new PaxosLogFormat());
     }
 
     static Simulation<PaxosMessage> of(SimOptions options, PaxosBug bug) {

@@ -3,6 +3,7 @@ package io.quorate.raft;
 import io.quorate.raft.core.RaftConfig;
 import io.quorate.raft.core.RaftCore;
 import io.quorate.raft.core.RaftInvariant;
+import io.quorate.raft.core.RaftLogFormat;
 import io.quorate.raft.core.RaftMessage;
 import io.quorate.testkit.sim.Fault;
 import io.quorate.testkit.sim.OneElectionPerLife;
@@ -237,6 +238,7 @@ public final class RaftSimulation {
         SimOptions usual = SimOptions.DEFAULT.withNodes(1, 7);
         SimOptions options =
                 request.applyTo(config.elections().leasePercent() > 0 ? usual.withLeases() : usual);
-        return of(operated ? options.withOperator() : options, config);
+        return of(operated ? options.withOperator() : options, config)
+                .repairing(new RaftLogFormat());
     }
 }

@@ -59,7 +59,7 @@ class ChangingEnginesTest {
             Path classes = Files.createTempDirectory(directory, "mistake");
             Optional<String> found =
                     MistakenClasses.with(mistake, SOURCES, classes)
-                            .firstFailure(WORLDS_FOR_A_MISTAKE);
+                            .firstFailure(EngineChangeWorlds.class, WORLDS_FOR_A_MISTAKE);
             System.out.println(mistake.name() + ": " + found.orElse("NOT FOUND"));
             return found.isPresent();
         } catch (IOException | ReflectiveOperationException e) {

@@ -51,7 +51,7 @@ public final class EngineChangeWorlds {
         return seed - Math.floorMod(seed, 4L) + Math.floorMod(seed, 2L);
     }
 
-    private static SimulatedEngine first(long seed) {
+    static SimulatedEngine first(long seed) {
         List<SimulatedEngine> engines = engines();
         return engines.get((int) Math.floorMod(seed, (long) engines.size()));
     }

@@ -19,15 +19,15 @@ import javax.tools.SimpleJavaFileObject;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
-/** The change of engines with a mistake in one of its sources, and worlds that use it. */
+/** The host and the engines with a mistake in one of their sources, and worlds that use them. */
 final class MistakenClasses extends ClassLoader {
 
-    private static final String CHANGED = "io.quorate.runtime.generation.";
+    private static final String CHANGED = "io.quorate.runtime.";
 
     /** These use what is changed, so they are loaded once more, too. */
     private static final List<String> USERS =
             List.of(
-                    "io.quorate.testkit.sim.",
+                    "io.quorate.testkit.",
                     "io.quorate.raft.",
                     "io.quorate.paxos.",
                     "io.quorate.simulation.");
@@ -118,12 +118,10 @@ final class MistakenClasses extends ClassLoader {
         }
     }
 
-    /** Runs worlds until one breaks a rule, and says which. */
-    Optional<String> firstFailure(int worlds) throws ReflectiveOperationException {
+    /** Runs worlds of a kind until one breaks a rule, and says which. */
+    Optional<String> firstFailure(Class<?> kind, int worlds) throws ReflectiveOperationException {
         Object found =
-                loadClass(EngineChangeWorlds.class.getName())
-                        .getMethod("firstFailure", int.class)
-                        .invoke(null, worlds);
+                loadClass(kind.getName()).getMethod("firstFailure", int.class).invoke(null, worlds);
         return ((Optional<?>) found).map(String.class::cast);
     }
 }

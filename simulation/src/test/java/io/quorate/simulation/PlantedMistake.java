@@ -1,7 +1,7 @@
 package io.quorate.simulation;
 
 /**
- * A mistake in the change of engines, as a change of its sources.
+ * A mistake, as a change of the sources. {@link #all} has those in the change of engines.
  *
  * @param name what is wrong
  * @param file the source file
@@ -59,15 +59,15 @@ record PlantedMistake(String name, String file, String right, String wrong) {
         };
     }
 
-    private static PlantedMistake in(String file, String name) {
+    static PlantedMistake in(String file, String name) {
         return new PlantedMistake(name, file, "", "");
     }
 
-    private PlantedMistake was(String code) {
+    PlantedMistake was(String code) {
         return new PlantedMistake(name, file, code, wrong);
     }
 
-    private PlantedMistake is(String code) {
+    PlantedMistake is(String code) {
         return new PlantedMistake(name, file, right, code);
     }
 }

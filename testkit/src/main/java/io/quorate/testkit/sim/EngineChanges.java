@@ -7,6 +7,7 @@ import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineContext;
 import io.quorate.api.EngineEvent;
 import io.quorate.api.EngineProvider;
+import io.quorate.api.LogFormat;
 import io.quorate.api.Membership;
 import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeId;
@@ -22,6 +23,7 @@ import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
@@ -62,6 +64,10 @@ public final class EngineChanges {
     /** How often each thing happened: generations begun, nodes that joined later, and so on. */
     public Map<String, Integer> counts() {
         return counts;
+    }
+
+    Optional<LogFormat> logFormat(String engine) {
+        return Optional.ofNullable(kinds.get(engine)).flatMap(kind -> kind.provider().logFormat());
     }
 
     private void count(String what) {

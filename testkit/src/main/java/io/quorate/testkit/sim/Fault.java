@@ -31,7 +31,7 @@ public enum Fault {
     CLOCK_RATE,
     /** Writes, syncs and reads fail, disks are full. */
     DISK_ERROR,
-    /** Bits flip on the disk of one node. */
+    /** Bits flip on the disk of one node. If nodes repair their files, all disks get damaged. */
     BIT_ROT,
     /** One node's disk is replaced by an empty one, or by an old copy of itself. */
     AMNESIA,

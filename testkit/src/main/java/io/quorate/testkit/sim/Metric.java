@@ -47,7 +47,14 @@ public enum Metric {
     OPS_UNKNOWN,
     READS_SERVED,
     READS_REFUSED,
-    OPS_ORDERED;
+    OPS_ORDERED,
+    FILES_LOST,
+    STATES_LOST,
+    DAMAGE_FOUND_BY_SCRUB,
+    REPAIRS_FROM_OWN_FILES,
+    REPAIRS_WITH_COMMANDS,
+    REPAIRS_WITH_SNAPSHOT,
+    MAJORITIES_DAMAGED;
 
     /** For people: {@code messages sent}. */
     public String label() {

@@ -134,7 +134,7 @@ final class Nemesis {
     /** Bits flip on one node at most, so a majority keeps a good copy of all data. */
     private void rot(SimNode<?> node, SimRandom random) {
         SimNode<?> victim = cluster.node(cluster.size() - 1);
-        if (cluster.size() > 2 && !victim.isUp()) {
+        if (cluster.size() > 2 && !victim.isUp() && !cluster.repairs()) {
             victim.rot();
         }
     }
@@ -210,6 +210,7 @@ final class Nemesis {
             life.die(CrashMode.KEEP_ALL);
         }
         world.trace.note(What.FAULT, victim.index(), 7, wipes ? 1 : 0);
+        cluster.decay().undo(victim);
         victim.forget(wipes);
     }
 

@@ -1,10 +1,12 @@
 package io.quorate.testkit.sim;
 
+import io.quorate.api.Bytes;
 import io.quorate.api.Capability;
 import io.quorate.api.ClusterId;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.EngineContext;
 import io.quorate.api.EngineLimits;
+import io.quorate.api.LogFormat;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
@@ -14,6 +16,7 @@ import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
 import io.quorate.runtime.CoreFactory;
 import io.quorate.runtime.MessageCodec;
+import io.quorate.runtime.generation.StoredEngines;
 import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.runtime.host.EngineSpec;
 import io.quorate.runtime.host.ReplicaEngine;
@@ -28,7 +31,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.UUID;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,6 +70,8 @@ final class SimCluster<M> {
     private final MessageCodec<M> codec;
     private final ClusterInvariant<M> invariant;
     private final @Nullable EngineChanges changes;
+    private final @Nullable LogFormat format;
+    private final Decay decay;
     private final long seed;
     private final World world;
     private final Oracle oracle;
@@ -84,6 +91,7 @@ final class SimCluster<M> {
             MessageCodec<M> codec,
             ClusterInvariant<M> invariant,
             @Nullable EngineChanges changes,
+            @Nullable LogFormat format,
             long seed,
             World world) {
         this.options = options;
@@ -103,6 +111,8 @@ final class SimCluster<M> {
         this.network = new SimNetwork(world, nodes);
         this.workload = new SimWorkload(world, this, oracle, options);
         this.nemesis = new Nemesis(world, this);
+        this.format = format;
+        this.decay = new Decay(world, this);
         this.operator = new Operator(world, this, options.operated());
     }
 
@@ -175,6 +185,11 @@ final class SimCluster<M> {
             losePower();
             converge("the power of all nodes went and came back");
         }
+        if (!world.isBroken() && decay.damageAll()) {
+            workload.closeAgain();
+            operator.close();
+            converge("the disks of all nodes were damaged");
+        }
         stopAll();
         checkHistory();
         world.stats.finish(world.timeline.now(), watch.realNanos(), watch.cpuNanos());
@@ -187,17 +202,43 @@ final class SimCluster<M> {
     }
 
     /** Real storage, on the node's simulated disk. */
-    Storage openStorage(SimNode<M> node, SimLanes lanes) {
+    Storage openStorage(SimNode<M> node, SimLanes lanes, SimRepair repair) {
         long life = world.swarm.has(Fault.DISGUISE) ? 0 : node.lives();
         UUID opening = new UUID(seed, life << 16 | node.id().value());
         return StoredGroup.open(
-                        context -> WalStorage.open(node.disk(), context, lanes::disk, opening),
+                        context ->
+                                repairs()
+                                        ? repair.open(context, lanes, opening)
+                                        : WalStorage.open(
+                                                node.disk(), context, lanes::disk, opening),
                         storageContext(node),
                         0)
                 .storage();
     }
 
-    private StorageContext storageContext(SimNode<M> node) {
+    /** Whether nodes repair their files. */
+    boolean repairs() {
+        return format != null;
+    }
+
+    SortedMap<Integer, LogFormat> formats(String owner, IntFunction<Optional<Bytes>> notes) {
+        return StoredEngines.read(owner, notes, 0)
+                .formats(
+                        name ->
+                                changes == null || name.equals(PROVIDER.name())
+                                        ? Optional.ofNullable(format)
+                                        : changes.logFormat(name));
+    }
+
+    SimWorkload workload() {
+        return workload;
+    }
+
+    Decay decay() {
+        return decay;
+    }
+
+    StorageContext storageContext(SimNode<?> node) {
         return new StorageContext(
                 NAME,
                 node.id(),
@@ -281,6 +322,7 @@ final class SimCluster<M> {
         }
         workload.start();
         nemesis.start();
+        decay.start();
         operator.start();
         if (changes != null) {
             changes.start(world, this);
@@ -303,6 +345,7 @@ final class SimCluster<M> {
 
     private void calmDown() {
         calm = true;
+        decay.calm();
         world.trace.note(What.FAULT, -1, 0, 0);
         if (world.trace.isTold()) {
             world.trace.say(-1, "calm returns");
@@ -340,6 +383,7 @@ final class SimCluster<M> {
                         "no agreement " + patience.toSeconds() + " s after " + since + describe());
             }
             runUntil(world.timeline.now() + LOOK_NANOS);
+            decay.rescue();
         }
     }
 

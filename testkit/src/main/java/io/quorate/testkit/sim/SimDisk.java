@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -117,6 +118,24 @@ public final class SimDisk implements Disk {
             }
         }
         return null;
+    }
+
+    /** The names of all files, without a call of the guard. */
+    List<String> names() {
+        return List.copyOf(names.keySet());
+    }
+
+    /** See {@link SimFile#damage}. */
+    void damage(String name, SimRandom chosenBy, boolean toTheEnd) {
+        stats.count(Metric.BIT_FLIPS);
+        Objects.requireNonNull(names.get(name)).damage(chosenBy, toTheEnd);
+    }
+
+    /** Removes a file for good. Those who have it open notice nothing. */
+    void lose(String name) {
+        stats.count(Metric.FILES_LOST);
+        names.remove(name);
+        durableNames.remove(name);
     }
 
     @Override

@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * The bytes of one file: the present ones, and those that may be left after a crash.
@@ -138,6 +139,21 @@ final class SimFile {
         }
         data[random.below(stored)] ^= (byte) (1 << random.below(8));
         return true;
+    }
+
+    /** Flips a bit of a byte that is not zero, or clears the sectors from there on. */
+    void damage(SimRandom random, boolean toTheEnd) {
+        int stored = Math.min(size, data.length);
+        int[] used = IntStream.range(0, stored).filter(at -> data[at] != 0).toArray();
+        if (used.length == 0) {
+            return;
+        }
+        int at = used[random.below(used.length)];
+        if (toTheEnd) {
+            Arrays.fill(data, at - at % SECTOR, stored, (byte) 0);
+        } else {
+            data[at] ^= (byte) (1 << random.below(8));
+        }
     }
 
     private void keepPrefix(Change change, int past, SimRandom random, SimStats stats) {

@@ -34,6 +34,7 @@ final class SimLife<M> {
     private final SimLanes lanes;
     private final SimMachine machine;
     private final SimTransport transport;
+    private final SimRepair repair;
     private @Nullable ProtocolCore<M> core;
     private @Nullable Storage storage;
     private @Nullable ConsensusEngine engine;
@@ -55,6 +56,7 @@ final class SimLife<M> {
                 new SimMachine(
                         this, random.split("machine"), world.swarm.flushShare, world.application);
         this.transport = new SimTransport(this, cluster.network(), cluster.members().members());
+        this.repair = new SimRepair(cluster, world, node, this, transport, random.split("repair"));
     }
 
     NodeId id() {
@@ -115,15 +117,31 @@ final class SimLife<M> {
 
     private void open() {
         try {
-            storage = cluster.openStorage(node, lanes);
+            storage = cluster.openStorage(node, lanes, repair);
             engine = cluster.createEngine(this, storage, transport, machine, lanes, random);
             engine.addListener(this::heard);
             engine.start();
             transport.start();
             running = true;
+            repair.engineStarted(engine);
         } catch (ConsensusException e) {
-            ended(e.error());
+            if (cluster.repairs()
+                    && node.isRotten()
+                    && e.error() instanceof ConsensusError.Corrupt damage) {
+                if (storage != null) {
+                    storage.close();
+                    storage = null;
+                }
+                lanes.close();
+                repair.begin(damage);
+            } else {
+                ended(e.error());
+            }
         }
+    }
+
+    SimRepair repair() {
+        return repair;
     }
 
     /** Runs an action of this process. A crash ends it; any other exception is a bug. */
@@ -175,6 +193,7 @@ final class SimLife<M> {
         node.say("is stopped");
         run(
                 () -> {
+                    repair.close();
                     used.close();
                     transport.close();
                     opened.close();
@@ -213,7 +232,7 @@ final class SimLife<M> {
         effect(What.DISK, name.length());
     }
 
-    private void end(CrashMode mode) {
+    void end(CrashMode mode) {
         dead = true;
         running = false;
         cluster.view().set(id(), Optional.empty());
@@ -247,16 +266,22 @@ final class SimLife<M> {
     }
 
     /** The engine gave up. That is only right if its disk failed. */
-    private void ended(ConsensusError error) {
+    void ended(ConsensusError error) {
         if (dead) {
             return;
         }
         node.say("fails: " + error.message());
+        boolean isDamaged = cluster.repairs() && node.isRotten();
+        if (isDamaged && running && error instanceof ConsensusError.Corrupt) {
+            stop();
+            return;
+        }
         if (error instanceof ConsensusError.Corrupt) {
             node.refusedItsDisk(error.message());
         } else if (error instanceof ConsensusError.Amnesia) {
             node.foundOut(error.message());
-        } else if (error instanceof ConsensusError.StorageFailed && cluster.disksFail()) {
+        } else if (error instanceof ConsensusError.StorageFailed
+                && (cluster.disksFail() || isDamaged)) {
             world.stats.count(Metric.STORAGE_FAILURES);
         } else {
             world.fail("node " + id() + " failed: " + error.message());
@@ -386,6 +411,9 @@ final class SimLife<M> {
     }
 
     String explain() {
+        if (repair.awaitedPosition() > 0) {
+            return "is repaired, and waits for position " + repair.awaitedPosition();
+        }
         return dead || engine == null ? "is down" : engine.explain();
     }
 

@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Decision;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
+import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -84,7 +85,7 @@ final class SimMachine implements StateMachine {
     @Override
     public void restore(long position, InputStream in) throws IOException {
         life.effect(Trace.What.APPLY, -1);
-        DataInputStream data = new DataInputStream(in);
+        DataInputStream data = new DataInputStream(new ByteArrayInputStream(in.readAllBytes()));
         MachineState restored =
                 new MachineState(
                         data.readLong(),
@@ -95,7 +96,7 @@ final class SimMachine implements StateMachine {
                                 : ApplicationCheck.Image.readFrom(data));
         byte[] padding = new byte[data.readInt()];
         data.readFully(padding);
-        if (restored.position() != position || in.read() >= 0) {
+        if (restored.position() != position || data.read() >= 0) {
             throw new IOException("a snapshot of " + restored + " offered as one of " + position);
         }
         if (application != null) {

@@ -100,6 +100,19 @@ final class SimNode<M> implements SimNetwork.Receiver {
         }
     }
 
+    /** Its disk has been damaged, so it may report that. */
+    void damaged() {
+        rotten = true;
+    }
+
+    boolean isRotten() {
+        return rotten;
+    }
+
+    void setState(MachineState state) {
+        durable = state;
+    }
+
     /** Flips bits on a disk that nothing uses at present. */
     void rot() {
         String file = disk.flipBit(random);
@@ -179,6 +192,15 @@ final class SimNode<M> implements SimNetwork.Receiver {
             return;
         }
         world.stats.count(Metric.BIT_FLIPS_REFUSED);
+        if (cluster.repairs()) {
+            cluster.decay().refused(this, why);
+        } else {
+            lose(why);
+        }
+    }
+
+    /** It never runs again. */
+    void lose(String why) {
         say("is lost: " + why);
         lost = true;
     }

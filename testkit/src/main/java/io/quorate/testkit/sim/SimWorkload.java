@@ -1,5 +1,6 @@
 package io.quorate.testkit.sim;
 
+import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.Member;
@@ -89,6 +90,24 @@ final class SimWorkload {
         }
     }
 
+    /** Proposes a command whose outcome no client waits for. */
+    void proposeUnwatched(SimLife<?> at) {
+        ConsensusEngine engine = at.engineInUse();
+        if (engine != null) {
+            int operation = oracle.invoke();
+            history.write(Registers.of(operation), Registers.value(operation));
+            oracle.leaveOpen(operation);
+            engine.propose(command(operation, Integer.BYTES));
+        }
+    }
+
+    private Bytes command(int operation, int bytes) {
+        ApplicationCheck application = world.application;
+        return application == null
+                ? Oracle.command(operation, bytes)
+                : application.command(operation);
+    }
+
     void died(SimLife<?> life) {
         for (Client client : clients) {
             if (client.life == life) {
@@ -151,11 +170,7 @@ final class SimWorkload {
             inHistory = history.write(Registers.of(mine), Registers.value(mine));
             world.trace.note(What.CLIENT, target, mine, bytes);
             at.say("is asked for operation ", mine);
-            ApplicationCheck application = world.application;
-            engine.propose(
-                            application == null
-                                    ? Oracle.command(mine, bytes)
-                                    : application.command(mine))
+            engine.propose(command(mine, bytes))
                     .whenComplete(
                             (result, failure) -> {
                                 if (at.isDead()) {

@@ -1,8 +1,10 @@
 package io.quorate.testkit.sim;
 
+import io.quorate.api.LogFormat;
 import io.quorate.runtime.CoreFactory;
 import io.quorate.runtime.MessageCodec;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +26,7 @@ public final class Simulation<M> {
     private final Supplier<? extends ClusterInvariant<M>> invariants;
     private final @Nullable EngineChanges changes;
     private final @Nullable Supplier<? extends SimApplication> applications;
+    private final @Nullable LogFormat format;
 
     private Simulation(
             SimOptions options,
@@ -31,19 +34,22 @@ public final class Simulation<M> {
             MessageCodec<M> codec,
             Supplier<? extends ClusterInvariant<M>> invariants,
             @Nullable EngineChanges changes,
-            @Nullable Supplier<? extends SimApplication> applications) {
+            @Nullable Supplier<? extends SimApplication> applications,
+            @Nullable LogFormat format) {
         this.options = options;
         this.cores = cores;
         this.codec = codec;
         this.invariants = invariants;
         this.changes = changes;
         this.applications = applications;
+        this.format = format;
     }
 
     /** Simulates the protocol of these cores. */
     public static <M> Simulation<M> of(
             SimOptions options, CoreFactory<M> cores, MessageCodec<M> codec) {
-        return new Simulation<>(options, cores, codec, () -> (stepped, cluster) -> {}, null, null);
+        return new Simulation<>(
+                options, cores, codec, () -> (stepped, cluster) -> {}, null, null, null);
     }
 
     /**
@@ -53,7 +59,7 @@ public final class Simulation<M> {
      * @param changes the engines, this protocol's among them
      */
     public Simulation<M> changing(EngineChanges changes) {
-        return new Simulation<>(options, cores, codec, invariants, changes, applications);
+        return new Simulation<>(options, cores, codec, invariants, changes, applications, format);
     }
 
     /**
@@ -61,7 +67,24 @@ public final class Simulation<M> {
      * and its state through snapshots and crashes. All replicas must have equal results and states.
      */
     public Simulation<M> running(Supplier<? extends SimApplication> eachWorld) {
-        return new Simulation<>(options, cores, codec, invariants, changes, eachWorld);
+        return new Simulation<>(options, cores, codec, invariants, changes, eachWorld, format);
+    }
+
+    /** The same worlds with nodes that repair their files, and with more damage to them. */
+    public Simulation<M> repairing(LogFormat records) {
+        return new Simulation<>(options, cores, codec, invariants, changes, applications, records);
+    }
+
+    /** The same protocol in worlds that all have these faults, at their worst. */
+    public Simulation<M> harshly(Set<Fault> faults) {
+        return new Simulation<>(
+                options.withFaults(faults).harshly(),
+                cores,
+                codec,
+                invariants,
+                changes,
+                applications,
+                format);
     }
 
     SimOptions options() {
@@ -78,7 +101,7 @@ public final class Simulation<M> {
 
     /** Adds a rule of the protocol; {@code eachWorld} creates an instance for each world. */
     public Simulation<M> withInvariant(Supplier<? extends ClusterInvariant<M>> eachWorld) {
-        return new Simulation<>(options, cores, codec, eachWorld, changes, applications);
+        return new Simulation<>(options, cores, codec, eachWorld, changes, applications, format);
     }
 
     /** Runs the world of {@code seed} to its end, or until it breaks a rule. */
@@ -136,6 +159,7 @@ public final class Simulation<M> {
         World world =
                 new World(
                         options, seed, linesMax, applications == null ? null : applications.get());
-        return new SimCluster<>(options, cores, codec, invariants.get(), changes, seed, world);
+        return new SimCluster<>(
+                options, cores, codec, invariants.get(), changes, format, seed, world);
     }
 }

@@ -15,9 +15,19 @@ import org.junit.jupiter.api.Test;
 /** Checks the simulator with the toy protocol, and the toy protocol with the simulator. */
 class ToySimulationTest {
 
-    /** A toy never needs a snapshot of another one, and has no operator. */
+    /** A toy never needs a snapshot of another one, has no operator, and repairs nothing. */
     private static final Set<Metric> NOT_FOR_TOYS =
-            Set.of(Metric.SNAPSHOTS_INSTALLED, Metric.MEMBERSHIP_CHANGES, Metric.TRANSFERS);
+            Set.of(
+                    Metric.SNAPSHOTS_INSTALLED,
+                    Metric.MEMBERSHIP_CHANGES,
+                    Metric.TRANSFERS,
+                    Metric.FILES_LOST,
+                    Metric.STATES_LOST,
+                    Metric.DAMAGE_FOUND_BY_SCRUB,
+                    Metric.REPAIRS_FROM_OWN_FILES,
+                    Metric.REPAIRS_WITH_COMMANDS,
+                    Metric.REPAIRS_WITH_SNAPSHOT,
+                    Metric.MAJORITIES_DAMAGED);
 
     private static final int WORLDS = 600;
 

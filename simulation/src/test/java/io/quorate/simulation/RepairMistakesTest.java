@@ -1,0 +1,99 @@
+package io.quorate.simulation;
+
+import static io.quorate.simulation.PlantedMistake.in;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The simulator finds mistakes in the repair of damaged storage. */
+class RepairMistakesTest {
+
+    private static final int WORLDS = Integer.getInteger("quorate.planted.worlds", 40);
+
+    /** The search for a mistake ends with the first world that shows it. */
+    private static final int WORLDS_FOR_A_MISTAKE = 1_000;
+
+    private static final String STORAGE =
+            "consensus-runtime/src/main/java/io/quorate/runtime/storage/";
+    private static final String REPAIR =
+            "consensus-runtime/src/main/java/io/quorate/runtime/repair/";
+    private static final String RAFT =
+            "consensus-raft/src/main/java/io/quorate/raft/core/RaftLogFormat";
+    private static final String PAXOS =
+            "consensus-paxos/src/main/java/io/quorate/paxos/core/PaxosLogFormat";
+
+    private static final List<PlantedMistake> MISTAKES =
+            List.of(
+                    in(STORAGE + "LogSurvey", "the outlines count as complete after a crash")
+                            .was("!stored.reach().isClosed() || !stored.mark().equals(end)")
+                            .is("false"),
+                    in(STORAGE + "LogRewrite", "the new log counts before it is synced")
+                            .was("segment.sync();")
+                            .is(""),
+                    in(STORAGE + "DamagedStorage", "the new log is numbered from 1")
+                            .was("Math.max(1, lastLsn(log) - records.size() + 1)")
+                            .is("1"),
+                    in(STORAGE + "Copies", "the copy of a note is not kept up to date")
+                            .was("AtomicFile.write(disk, PREFIX + name, content.duplicate());")
+                            .is(""),
+                    in(STORAGE + "RedundantFiles", "a lost snapshot goes unnoticed")
+                            .was("headers.restore();")
+                            .is(""),
+                    in(REPAIR + "RepairPlan", "a lost command stays empty")
+                            .was("return Bytes.wrap(bytes);")
+                            .is("return Bytes.EMPTY;"),
+                    in(REPAIR + "PeerSearch", "an older snapshot is taken")
+                            .was("offer.position() >= plan.snapshotMin()")
+                            .is("true"),
+                    in(REPAIR + "Upkeep", "no peer takes the snapshot that is needed")
+                            .was("reachSnapshotAt(search.snapshotMin());")
+                            .is(""),
+                    in(RAFT, "the entries after the snapshot are dropped")
+                            .was("last == null || last.term() == term")
+                            .is("false"),
+                    in(RAFT, "the oldest term and vote count")
+                            .was("state = hardState;")
+                            .is("state = state.life() == 0 ? hardState : state;"),
+                    in(PAXOS, "the promise is forgotten")
+                            .was("Records.checkpoint(replay.promised,")
+                            .is("Records.checkpoint(0,"),
+                    in(PAXOS, "accepted values are dropped").was("!kept.isEmpty()").is("false"));
+
+    @TempDir Path directory;
+
+    @Test
+    void theRepairAsItIsKeepsEveryRuleInTheSameWorlds() {
+        assertThat(RepairWorlds.firstFailure(WORLDS)).isEmpty();
+    }
+
+    @Test
+    void plantedMistakesAreFound() {
+        assertThat(
+                        MISTAKES.parallelStream()
+                                .filter(mistake -> !isFound(mistake))
+                                .map(PlantedMistake::name)
+                                .toList())
+                .isEmpty();
+    }
+
+    private boolean isFound(PlantedMistake mistake) {
+        try {
+            Optional<String> found =
+                    MistakenClasses.with(
+                                    mistake,
+                                    Path.of(".."),
+                                    Files.createTempDirectory(directory, "mistake"))
+                            .firstFailure(RepairWorlds.class, WORLDS_FOR_A_MISTAKE);
+            System.out.println(mistake.name() + ": " + found.orElse("NOT FOUND"));
+            return found.isPresent();
+        } catch (IOException | ReflectiveOperationException e) {
+            throw new IllegalStateException(mistake.name(), e);
+        }
+    }
+}

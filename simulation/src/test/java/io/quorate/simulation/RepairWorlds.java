@@ -1,0 +1,33 @@
+package io.quorate.simulation;
+
+import io.quorate.testkit.sim.Fault;
+import io.quorate.testkit.sim.SimRequest;
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.Set;
+
+/** Worlds of each engine in turn, whose disks are damaged all the time. */
+public final class RepairWorlds {
+
+    private static final Set<Fault> FAULTS =
+            EnumSet.of(Fault.BIT_ROT, Fault.CRASH, Fault.POWER_LOSS, Fault.PARTITION);
+    private static final SimRequest REQUEST = new SimRequest(3, "majority", null);
+
+    private RepairWorlds() {}
+
+    /** Runs worlds until one breaks a rule, and says which. */
+    public static Optional<String> firstFailure(int worlds) {
+        for (long seed = 1; seed <= worlds; seed++) {
+            Optional<String> failure =
+                    EngineChangeWorlds.first(seed)
+                            .simulation(seed / 2, REQUEST)
+                            .harshly(FAULTS)
+                            .run(seed)
+                            .failure();
+            if (failure.isPresent()) {
+                return Optional.of("seed " + seed + ", " + failure.get());
+            }
+        }
+        return Optional.empty();
+    }
+}

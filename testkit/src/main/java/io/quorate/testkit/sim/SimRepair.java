@@ -1,0 +1,167 @@
+package io.quorate.testkit.sim;
+
+import io.quorate.api.ConsensusEngine;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
+import io.quorate.api.Member;
+import io.quorate.api.NodeId;
+import io.quorate.api.Storage;
+import io.quorate.api.StorageContext;
+import io.quorate.runtime.repair.Repair;
+import io.quorate.runtime.repair.RepairLink;
+import io.quorate.runtime.repair.Upkeep;
+import io.quorate.runtime.storage.DamagedStorage;
+import io.quorate.runtime.storage.Holdings;
+import io.quorate.runtime.storage.RepairableStorage;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The real repair and upkeep in one life of a node. A life that repairs the disk runs no engine.
+ */
+final class SimRepair implements Upkeep.Owner {
+
+    private static final Upkeep.Pace PACE = new Upkeep.Pace(Duration.ofMillis(500), 1);
+
+    private final SimCluster<?> cluster;
+    private final World world;
+    private final SimNode<?> node;
+    private final SimLife<?> life;
+    private final SimTransport transport;
+    private final RepairLink link;
+    private @Nullable RepairableStorage storage;
+    private @Nullable Holdings holdings;
+    private @Nullable Upkeep upkeep;
+    private @Nullable Repair repair;
+
+    SimRepair(
+            SimCluster<?> cluster,
+            World world,
+            SimNode<?> node,
+            SimLife<?> life,
+            SimTransport transport,
+            SimRandom random) {
+        this.cluster = cluster;
+        this.world = world;
+        this.node = node;
+        this.life = life;
+        this.transport = transport;
+        this.link =
+                new RepairLink(
+                        SimCluster.NAME, node.id(), transport, new SimLanes(life, world, random));
+    }
+
+    Storage open(StorageContext context, SimLanes lanes, UUID opening) {
+        storage =
+                RepairableStorage.open(
+                        node.disk(),
+                        context,
+                        lanes::disk,
+                        opening,
+                        cluster::formats,
+                        this::repaired);
+        holdings = storage;
+        return storage.storage();
+    }
+
+    void engineStarted(ConsensusEngine engine) {
+        if (storage != null) {
+            cluster.decay().started(node, engine.status());
+            upkeep = new Upkeep(storage, engine, link, PACE, this);
+            upkeep.start();
+        }
+    }
+
+    /** The logs that are in use, one for each generation. */
+    Set<Integer> logs() {
+        return holdings == null ? Set.of() : holdings.formats().keySet();
+    }
+
+    void begin(ConsensusError.Corrupt damage) {
+        node.say("repairs its disk: " + damage.message());
+        cluster.view().set(node.id(), Optional.empty());
+        cluster.decay().repairs(life);
+        List<Member> members = cluster.members().members();
+        List<NodeId> peers =
+                members.stream().map(Member::id).filter(id -> !id.equals(node.id())).toList();
+        try {
+            DamagedStorage damaged =
+                    DamagedStorage.open(
+                            node.disk(), cluster.storageContext(node), cluster::formats);
+            holdings = damaged;
+            repair = new Repair(damaged, link, node::say);
+            transport.updatePeers(members);
+            transport.start();
+            repair.start(damage, node.durable().position(), peers)
+                    .whenComplete(
+                            (took, failure) -> world.timeline.after(1, () -> ended(took, failure)));
+        } catch (IOException e) {
+            life.ended(new ConsensusError.StorageFailed(e.toString()));
+        } catch (ConsensusException e) {
+            life.ended(e.error());
+        }
+    }
+
+    private void ended(Optional<String> took, @Nullable Throwable failure) {
+        if (life.isDead()) {
+            return;
+        }
+        if (failure instanceof ConsensusException known) {
+            life.ended(known.error());
+        } else if (failure != null) {
+            world.fail("the repair of node " + node.id() + " threw " + failure, failure);
+        } else {
+            took.ifPresent(this::count);
+            life.end(node.drawCrashMode());
+        }
+    }
+
+    private void count(String took) {
+        node.say("is repaired with " + took);
+        world.stats.count(
+                took.contains("snapshot")
+                        ? Metric.REPAIRS_WITH_SNAPSHOT
+                        : took.contains("command")
+                                ? Metric.REPAIRS_WITH_COMMANDS
+                                : Metric.REPAIRS_FROM_OWN_FILES);
+    }
+
+    long awaitedPosition() {
+        return repair == null ? 0 : repair.awaitedPosition();
+    }
+
+    @Override
+    public long scrubState() {
+        return 0;
+    }
+
+    @Override
+    public void proposeBlank() {
+        cluster.workload().proposeUnwatched(life);
+    }
+
+    @Override
+    public void repaired(String what) {
+        node.say(what);
+        world.stats.count(Metric.REPAIRS_FROM_OWN_FILES);
+    }
+
+    @Override
+    public void stop(ConsensusError why) {
+        if (why instanceof ConsensusError.Corrupt) {
+            world.stats.count(Metric.DAMAGE_FOUND_BY_SCRUB);
+        }
+        world.timeline.after(1, () -> life.ended(why));
+    }
+
+    void close() {
+        if (upkeep != null) {
+            upkeep.close();
+        }
+    }
+}
