@@ -137,4 +137,21 @@ public interface KvStore extends AutoCloseable {
      */
     @Override
     void close();
+
+    /**
+     * Checks all files of this store for damage.
+     *
+     * @throws io.quorate.api.ConsensusException with {@link io.quorate.api.ConsensusError.Corrupt}
+     */
+    default void verify() {}
+
+    /**
+     * As {@link #verify}, for the next small part of the files, while the store is in use. One call
+     * at a time.
+     *
+     * @return the number of bytes that were checked
+     */
+    default long scrub() {
+        return 0;
+    }
 }

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +52,7 @@ final class NativeDatabase {
 
     private final Sizes sizes = new Sizes();
     private volatile boolean closing;
+    private volatile @Nullable DamagedDatabaseException damage;
 
     private NativeDatabase(
             Path directory, NativeOptions options, RocksDB db, List<ColumnFamilyHandle> handles)
@@ -305,10 +307,26 @@ final class NativeDatabase {
     }
 
     IOException failure(String what, RocksDBException e) {
-        return failure(directory, what, e);
+        IOException failure = failure(directory, what, e);
+        if (failure instanceof DamagedDatabaseException found) {
+            damage = found;
+        }
+        return failure;
     }
 
-    private static IOException failure(Path directory, String what, RocksDBException e) {
+    /** The sizes of the table files in use, by path. Throws if an earlier call has met damage. */
+    NavigableMap<String, Long> tables() throws DamagedDatabaseException {
+        DamagedDatabaseException known = damage;
+        if (known != null) {
+            throw known;
+        }
+        NavigableMap<String, Long> tables = new TreeMap<>();
+        db.getLiveFilesMetaData()
+                .forEach(file -> tables.put(file.path() + file.fileName(), file.size()));
+        return tables;
+    }
+
+    static IOException failure(Path directory, String what, RocksDBException e) {
         String problem = what + ": " + e.getMessage();
         if (isDamage(e)) {
             return new DamagedDatabaseException(directory, problem, e);

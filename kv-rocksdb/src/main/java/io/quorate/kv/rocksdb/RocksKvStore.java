@@ -1,5 +1,7 @@
 package io.quorate.kv.rocksdb;
 
+import static io.quorate.kv.rocksdb.LockedAction.holding;
+
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.StateSnapshot;
@@ -56,6 +58,7 @@ final class RocksKvStore implements KvStore {
 
     private final StoreDirectory directory;
     private final RocksTuning tuning;
+    private final TableScrub scrub = new TableScrub(() -> reading(() -> database().tables()));
     private final Lock writing = new ReentrantLock();
     private final Lock familiesFixed = new ReentrantLock();
     private final ReadWriteLock access = new ReentrantReadWriteLock();
@@ -344,7 +347,17 @@ final class RocksKvStore implements KvStore {
         return generation;
     }
 
-    /** The present database, for tests only. */
+    @Override
+    public void verify() {
+        scrub.checkAll();
+    }
+
+    @Override
+    public long scrub() {
+        return scrub.checkNext();
+    }
+
+    /** The present database; only tests use it without a lock. */
     NativeDatabase database() {
         return generation.database();
     }
@@ -416,21 +429,7 @@ final class RocksKvStore implements KvStore {
         }
     }
 
-    /** An action that may fail with an {@link IOException}. */
-    private interface Action<T> {
-        T run() throws IOException;
-    }
-
-    private static <T> T holding(Lock lock, Action<T> action) throws IOException {
-        lock.lock();
-        try {
-            return action.run();
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    private <T> T writing(Action<T> action) {
+    private <T> T writing(LockedAction<T> action) {
         try {
             return holding(
                     writing,
@@ -480,7 +479,7 @@ final class RocksKvStore implements KvStore {
         }
     }
 
-    private <T> T reading(Action<T> query) {
+    private <T> T reading(LockedAction<T> query) {
         try {
             return holding(
                     access.readLock(),

@@ -1,0 +1,70 @@
+package io.quorate.kv.rocksdb;
+
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.function.Supplier;
+import org.rocksdb.Options;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.SstFileReader;
+
+/**
+ * Checks the checksums in the table files of a store. It holds no lock of the store while it reads.
+ */
+final class TableScrub {
+
+    private static final long STEP_BYTES = 16 << 20;
+
+    private final Supplier<NavigableMap<String, Long>> tables;
+    private String last = "";
+
+    /**
+     * The newest file when the present pass began. Without it, new files could prolong a pass for
+     * ever.
+     */
+    private String end = "";
+
+    /**
+     * @param tables the sizes of the files in use, by path
+     */
+    TableScrub(Supplier<NavigableMap<String, Long>> tables) {
+        this.tables = tables;
+    }
+
+    void checkAll() {
+        tables.get().keySet().forEach(this::check);
+    }
+
+    /** Checks the next large file or several small ones, and returns their size. */
+    long checkNext() {
+        NavigableMap<String, Long> all = tables.get();
+        if (!all.isEmpty() && all.subMap(last, false, end, true).isEmpty()) {
+            last = "";
+            end = all.lastKey();
+        }
+        long bytes = 0;
+        for (Map.Entry<String, Long> next : all.subMap(last, false, end, true).entrySet()) {
+            last = next.getKey();
+            check(last);
+            bytes += next.getValue();
+            if (bytes >= STEP_BYTES) {
+                break;
+            }
+        }
+        return bytes;
+    }
+
+    private void check(String path) {
+        try (Options options = new Options();
+                SstFileReader reader = new SstFileReader(options)) {
+            reader.open(path);
+            reader.verifyChecksum();
+        } catch (RocksDBException e) {
+            // A compaction may have removed the file meanwhile.
+            if (tables.get().containsKey(path)) {
+                throw DamagedDatabaseException.unchecked(
+                        NativeDatabase.failure(Path.of(path), "fails its check", e));
+            }
+        }
+    }
+}
