@@ -1,5 +1,6 @@
 package io.quorate.cli;
 
+import io.quorate.api.ConsensusError;
 import io.quorate.api.NodeId;
 import io.quorate.cli.command.CommandRunner;
 import io.quorate.cli.command.ExitCode;
@@ -7,6 +8,7 @@ import io.quorate.cli.command.TypedName;
 import io.quorate.server.node.Cure;
 import io.quorate.server.node.Node;
 import io.quorate.server.node.NodeStop;
+import io.quorate.server.repair.NodeRepair;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -26,6 +28,7 @@ final class NodeProcess {
     private final Cure cure;
     private final PrintWriter err;
     private final BoundedClose close;
+    private final Thread hook;
 
     /** From now on, a request to end the process closes the node first. */
     NodeProcess(Node node, Cure cure, PrintWriter err) {
@@ -34,7 +37,27 @@ final class NodeProcess {
         this.cure = cure;
         this.err = err;
         this.close = new BoundedClose(node::close, CLOSE_MAX, this::notClosed);
-        Runtime.getRuntime().addShutdownHook(new Thread(close::await, "shutdown"));
+        this.hook = new Thread(close::await, "shutdown");
+        Runtime.getRuntime().addShutdownHook(hook);
+    }
+
+    /**
+     * Waits until the node has stopped. If its next start may repair the cause, closes it.
+     *
+     * @return whether to start it again in this process
+     */
+    boolean closesForRepair() {
+        ConsensusError error = node.stopped().toCompletableFuture().join().error();
+        if (!(error instanceof ConsensusError.Corrupt) || !NodeRepair.isOn(node.config())) {
+            return false;
+        }
+        err.println("node " + self + " closes to repair its files: " + error.message());
+        close.await();
+        try {
+            return Runtime.getRuntime().removeShutdownHook(hook);
+        } catch (IllegalStateException processEnds) {
+            return false;
+        }
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.quorate.cli;
 
+import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.NodeId;
 import io.quorate.api.Providers;
@@ -22,9 +23,12 @@ import io.quorate.server.log.Logging;
 import io.quorate.server.node.Cure;
 import io.quorate.server.node.Node;
 import io.quorate.server.node.NodeStop;
+import io.quorate.server.repair.NodeRepair;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -45,6 +49,8 @@ import picocli.CommandLine.Spec;
             "  quorate serve --node 1 --set deployment.mode=standalone --set kv.store=memory"
         })
 final class ServeCommand implements Callable<Integer> {
+
+    private static final int REPAIRS_PER_HOUR_MAX = 10;
 
     @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -77,9 +83,15 @@ final class ServeCommand implements Callable<Integer> {
             if (new NodeStop(e.error()).restartHelps()) {
                 throw new ConsensusException(cure.addedTo(e.error()), e);
             }
+            boolean mayRepair =
+                    rebuild
+                            && e.error() instanceof ConsensusError.Corrupt
+                            && NodeRepair.isOn(config);
+            String first =
+                    mayRepair ? "; but first start it without --rebuild, which may repair it" : "";
             spec.commandLine()
                     .getErr()
-                    .println("quorate: " + TypedName.in(cure.message(e.error())));
+                    .println("quorate: " + TypedName.in(cure.message(e.error())) + first);
             return ExitCode.NEEDS_CARE;
         }
     }
@@ -102,11 +114,7 @@ final class ServeCommand implements Callable<Integer> {
         NodeFolder folder = new NodeFolder(config.dataDirectory());
         boolean wasEmpty = folder.isEmpty();
         Node running = start(config, folder);
-        NodeProcess process =
-                new NodeProcess(
-                        running,
-                        new Cure(config, options.serveCommand(config.self())),
-                        spec.commandLine().getErr());
+        NodeProcess process = process(running);
         out.println(
                 "node "
                         + config.self()
@@ -134,7 +142,41 @@ final class ServeCommand implements Callable<Integer> {
                                     + running.clientAddress()
                                     + " put greeting hello"));
         }
+        return await(process, config);
+    }
+
+    /** Starts the node again after each damage, unless its disk keeps failing. */
+    private int await(NodeProcess first, NodeConfig config) {
+        NodeProcess process = first;
+        ArrayDeque<Long> restarts = new ArrayDeque<>();
+        while (process.closesForRepair()) {
+            long now = System.nanoTime();
+            restarts.removeIf(at -> now - at > Duration.ofHours(1).toNanos());
+            restarts.add(now);
+            if (restarts.size() > REPAIRS_PER_HOUR_MAX) {
+                spec.commandLine()
+                        .getErr()
+                        .println(
+                                "quorate: node "
+                                        + config.self()
+                                        + " has found damage "
+                                        + restarts.size()
+                                        + " times within an hour, and stops: move "
+                                        + config.dataDirectory()
+                                        + " to another disk, and start it again");
+                return ExitCode.NEEDS_CARE;
+            }
+            process = process(Node.start(config));
+        }
         return process.await();
+    }
+
+    private NodeProcess process(Node running) {
+        NodeConfig config = running.config();
+        return new NodeProcess(
+                running,
+                new Cure(config, options.serveCommand(config.self())),
+                spec.commandLine().getErr());
     }
 
     /** A node that a restore was to fill would otherwise vote with an empty state. */

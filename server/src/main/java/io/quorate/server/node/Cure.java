@@ -52,7 +52,9 @@ public final class Cure {
                         ? "start the node with 'quorate serve --rebuild' and its usual options, "
                                 + AS_OWNER
                         : "remove the node with 'quorate cluster remove', and add one under a new number";
-        return cure + "; if it is the only node, restore a backup instead";
+        return "a member tries to repair this when it starts; otherwise "
+                + cure
+                + "; if it is the only node, restore a backup instead";
     }
 
     /** The advice for a process without permission for the files, which are undamaged. */
@@ -87,7 +89,7 @@ public final class Cure {
     }
 
     /** Whether the state is damaged, and not the log with the node's promises to its peers. */
-    private static boolean isInStore(Path directory, ConsensusError.Corrupt damage) {
+    static boolean isInStore(Path directory, ConsensusError.Corrupt damage) {
         Path store = directory.resolve(NodeConfig.STORE_FOLDER);
         Path file = Path.of(damage.file());
         return file.startsWith(store) || file.startsWith(real(store));

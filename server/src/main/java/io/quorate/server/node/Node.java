@@ -41,6 +41,7 @@ import io.quorate.server.log.EventLog;
 import io.quorate.server.observe.NodeView;
 import io.quorate.server.observe.Observer;
 import io.quorate.server.program.NodePrograms;
+import io.quorate.server.repair.NodeRepair;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Map;
@@ -73,6 +74,7 @@ public final class Node implements AutoCloseable {
     private final ApplicationContext context;
     private final Optional<UsersFile> users;
     private final Gate gate;
+    private final NodeRepair repair;
     private @Nullable Transport transport;
     private @Nullable SwitchableEngine engine;
     private @Nullable Watches watches;
@@ -85,10 +87,11 @@ public final class Node implements AutoCloseable {
     private boolean killed;
     private volatile ConsensusError.@Nullable Diverged diverged;
 
-    private Node(NodeConfig config, ApplicationContext context, Optional<UsersFile> users) {
+    private Node(NodeConfig config, Optional<UsersFile> users, NodeRepair repair) {
         this.config = config;
-        this.context = context;
+        this.context = NodeBeans.of(config, repair);
         this.users = users;
+        this.repair = repair;
         this.gate = new Gate(users, config.admin(), Instant::now);
         this.stop = new StopSignal(config.self());
         this.addresses = new ToldAddresses(config);
@@ -96,34 +99,35 @@ public final class Node implements AutoCloseable {
     }
 
     /**
-     * Starts a node. If a part cannot start, the parts already started are closed.
+     * Starts a node, after a repair of its files if they are damaged, which may wait for peers. If
+     * a part cannot start, the parts already started are closed.
      *
      * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Diverged} if its state
      *     has diverged from that of its peers, and was not rebuilt since
      * @throws RuntimeException as the part threw it
      */
     public static Node start(NodeConfig config) {
+        NodeRepair repair = new NodeRepair(config, GROUP, new NodeParts(config));
+        return repair.start(() -> start(config, repair));
+    }
+
+    private static Node start(NodeConfig config, NodeRepair repair) {
         Optional<ConsensusError.Diverged> known = new DivergenceMark(config.dataDirectory()).read();
         if (known.isPresent()) {
             throw known.get().asException();
         }
         Optional<UsersFile> users = config.clients().users().map(UsersFile::open);
-        ApplicationContext context =
-                ApplicationContext.builder()
-                        .singletons(config)
-                        .deduceEnvironment(false)
-                        .banner(false)
-                        .build();
-        Node node = new Node(config, context, users);
+
+        Node node = new Node(config, users, repair);
         try {
-            context.start();
+            node.context.start();
             node.startParts();
             node.frontEnds.log();
             String scheme = config.httpTls() ? "https" : "http";
             node.httpAddress().ifPresent(at -> node.logPage(scheme + "://" + at));
             return node;
         } catch (RuntimeException | Error e) {
-            RuntimeException root = rootOf(e);
+            RuntimeException root = NodeBeans.rootOf(e);
             try {
                 node.close();
             } catch (RuntimeException alsoFailed) {
@@ -135,17 +139,6 @@ public final class Node implements AutoCloseable {
 
     private void logPage(String address) {
         LOG.info("node {} shows itself at {}", config.self(), address);
-    }
-
-    private static RuntimeException rootOf(Throwable failure) {
-        Throwable cause = failure;
-        while (cause instanceof io.micronaut.context.exceptions.BeanContextException
-                && cause.getCause() != null) {
-            cause = cause.getCause();
-        }
-        return cause instanceof RuntimeException unchecked
-                ? unchecked
-                : new IllegalStateException(cause);
     }
 
     private void startParts() {
@@ -191,6 +184,7 @@ public final class Node implements AutoCloseable {
         if (engine != null && transport != null) {
             ConsensusEngine compared = engine;
             addresses.start(transport, clientAddress());
+            NodeBeans.watchFiles(context, stop::raise);
             context.getBean(DigestWorker.class)
                     .compare(() -> addresses.addedTo(compared.status().membership()), this::stopAs);
         }
@@ -200,6 +194,7 @@ public final class Node implements AutoCloseable {
         context.getBean(HistoryRelease.class).start();
         programs().startTicks();
         if (observer != null) {
+            repair.tell(observer::repaired);
             observer.show(
                     config.httpAddress(),
                     config.clients().tls().filter(tls -> config.httpTls()),
@@ -421,6 +416,7 @@ public final class Node implements AutoCloseable {
         }
         StatusReply.Builder reply = status.replicated(engine, transport.links());
         context.getBean(Clocks.class).addTo(reply);
+        repair.addTo(reply);
         Stream.of(
                         missingVoters().map(missing -> missing + MissingVoters.WAY_OUT),
                         context.getBean(Clocks.class).complaint())
@@ -468,6 +464,7 @@ public final class Node implements AutoCloseable {
     @Override
     public void close() {
         handOver();
+        repair.stopWatching();
         if (observer != null) {
             observer.close();
         }

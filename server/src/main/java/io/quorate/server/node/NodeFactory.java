@@ -4,22 +4,13 @@ import io.micronaut.context.annotation.Bean;
 import io.micronaut.context.annotation.Factory;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.EngineContext;
-import io.quorate.api.Handshake;
 import io.quorate.api.Membership;
-import io.quorate.api.Providers;
 import io.quorate.api.Settings;
 import io.quorate.api.StateMachine;
 import io.quorate.api.Storage;
-import io.quorate.api.StorageContext;
-import io.quorate.api.StorageProvider;
 import io.quorate.api.Transport;
-import io.quorate.api.TransportContext;
-import io.quorate.api.TransportLimits;
-import io.quorate.api.TransportProvider;
 import io.quorate.kv.KvDatabase;
 import io.quorate.kv.KvStore;
-import io.quorate.kv.KvStoreContext;
-import io.quorate.kv.KvStoreProvider;
 import io.quorate.kv.state.KvStateMachine;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.runtime.generation.Engines;
@@ -28,7 +19,6 @@ import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.server.clock.Clocks;
 import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.NodeConfig;
-import io.quorate.server.config.Part;
 import io.quorate.server.digest.DigestWorker;
 import io.quorate.server.digest.Rebuild;
 import io.quorate.server.digest.RebuiltStateMachine;
@@ -37,6 +27,7 @@ import io.quorate.server.kv.HistoryRelease;
 import io.quorate.server.kv.ReplicatedDatabase;
 import io.quorate.server.kv.StandaloneDatabase;
 import io.quorate.server.program.NodePrograms;
+import io.quorate.server.repair.NodeRepair;
 import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.util.Objects;
@@ -59,13 +50,7 @@ final class NodeFactory {
     @Singleton
     @Bean(preDestroy = "close")
     KvStore store(NodeConfig config, DiskWatch disk) {
-        KvStoreProvider provider = KvStoreProvider.all().named(config.store());
-        return provider.open(
-                new KvStoreContext(
-                        config.dataDirectory().resolve(NodeConfig.STORE_FOLDER),
-                        config.kvLimits(),
-                        config.mode() == DeploymentMode.STANDALONE,
-                        Settings.of(provider, config.settingsOf(Part.STORE))));
+        return new NodeParts(config).openStore();
     }
 
     @Singleton
@@ -93,17 +78,8 @@ final class NodeFactory {
      */
     @Singleton
     @Bean(preDestroy = "close")
-    StoredGroup storage(NodeConfig config, DiskWatch disk) {
-        StorageProvider provider = Providers.storages().named(config.storage());
-        return StoredGroup.open(
-                provider::open,
-                new StorageContext(
-                        config.cluster(),
-                        config.self(),
-                        FirstEngine.of(config),
-                        config.dataDirectory().resolve(NodeConfig.CONSENSUS_FOLDER),
-                        Settings.of(provider, config.settingsOf(Part.STORAGE))),
-                Node.GROUP);
+    StoredGroup storage(NodeRepair repair, DiskWatch disk) {
+        return repair.openStorage();
     }
 
     @Singleton
@@ -113,25 +89,8 @@ final class NodeFactory {
 
     @Singleton
     @Bean(preDestroy = "close")
-    Transport transport(NodeConfig config, StoredGroup stored, Engines engines) {
-        TransportProvider provider = Providers.transports().named(config.transport());
-        TransportLimits limits = TransportLimits.DEFAULT;
-        return provider.create(
-                new TransportContext(
-                        new Handshake(
-                                config.cluster(),
-                                config.self(),
-                                stored.storage().incarnation(),
-                                stored.firstEngine(),
-                                engines.needed(stored.firstEngine()).protocolVersion(),
-                                limits.payloadBytesMax()),
-                        Membership.initial(config.members())
-                                .member(config.self())
-                                .orElseThrow()
-                                .address(),
-                        config.members(),
-                        limits,
-                        Settings.of(provider, config.settingsOf(Part.TRANSPORT))));
+    Transport transport(NodeConfig config, StoredGroup stored) {
+        return new NodeParts(config).connect(stored.storage().incarnation(), stored.firstEngine());
     }
 
     @Singleton

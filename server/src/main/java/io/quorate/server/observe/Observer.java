@@ -56,6 +56,11 @@ public final class Observer implements AutoCloseable {
         return events;
     }
 
+    /** Records that damaged files were repaired. */
+    public void repaired(String what) {
+        events.add(PastEvent.newBuilder().setKind("repaired").setDetail(what));
+    }
+
     /** Records that another engine serves the node. */
     public void engineChanged(Generation generation) {
         events.add(

@@ -1,0 +1,87 @@
+package io.quorate.server.node;
+
+import io.quorate.api.ConsensusError;
+import io.quorate.api.Handshake;
+import io.quorate.api.Membership;
+import io.quorate.api.Providers;
+import io.quorate.api.Settings;
+import io.quorate.api.StorageContext;
+import io.quorate.api.Transport;
+import io.quorate.api.TransportContext;
+import io.quorate.api.TransportLimits;
+import io.quorate.api.TransportProvider;
+import io.quorate.kv.KvStore;
+import io.quorate.kv.KvStoreContext;
+import io.quorate.kv.KvStoreProvider;
+import io.quorate.runtime.generation.Engines;
+import io.quorate.server.config.DeploymentMode;
+import io.quorate.server.config.NodeConfig;
+import io.quorate.server.config.Part;
+import io.quorate.server.repair.NodeRepair;
+import java.util.UUID;
+
+/** Opens the parts that both a node and its repair use. */
+record NodeParts(NodeConfig config) implements NodeRepair.Parts {
+
+    @Override
+    public KvStore openStore() {
+        KvStoreProvider provider = KvStoreProvider.all().named(config.store());
+        KvStore store =
+                provider.open(
+                        new KvStoreContext(
+                                config.dataDirectory().resolve(NodeConfig.STORE_FOLDER),
+                                config.kvLimits(),
+                                config.mode() == DeploymentMode.STANDALONE,
+                                Settings.of(provider, config.settingsOf(Part.STORE))));
+        try {
+            if (NodeRepair.isOn(config)) {
+                store.verify();
+            }
+            return store;
+        } catch (RuntimeException e) {
+            try (store) {
+                throw e;
+            }
+        }
+    }
+
+    @Override
+    public boolean isInStore(ConsensusError.Corrupt damage) {
+        return Cure.isInStore(config.dataDirectory(), damage);
+    }
+
+    @Override
+    public StorageContext storageContext() {
+        return new StorageContext(
+                config.cluster(),
+                config.self(),
+                FirstEngine.of(config),
+                config.dataDirectory().resolve(NodeConfig.CONSENSUS_FOLDER),
+                Settings.of(
+                        Providers.storages().named(config.storage()),
+                        config.settingsOf(Part.STORAGE)));
+    }
+
+    @Override
+    public Transport connect(UUID incarnation, String firstEngine) {
+        Engines engines = Engines.onClassPath(config::engineSettings);
+        TransportProvider provider = Providers.transports().named(config.transport());
+        TransportLimits limits = TransportLimits.DEFAULT;
+        return provider.create(
+                new TransportContext(
+                        new Handshake(
+                                config.cluster(),
+                                config.self(),
+                                incarnation,
+                                firstEngine,
+                                engines.needed(firstEngine).protocolVersion(),
+                                limits.payloadBytesMax()),
+                        Membership.initial(config.members())
+                                .member(config.self())
+                                .orElseThrow()
+                                .address(),
+                        config.members(),
+                        limits,
+                        Settings.of(provider, config.settingsOf(Part.TRANSPORT))));
+    }
+}

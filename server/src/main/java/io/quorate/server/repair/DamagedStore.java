@@ -1,0 +1,56 @@
+package io.quorate.server.repair;
+
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
+import io.quorate.server.config.NodeConfig;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Comparator;
+import java.util.stream.Stream;
+
+/** The folder of a damaged store. It is kept until the node has started with a new store. */
+final class DamagedStore {
+
+    private final Path store;
+    private final Path aside;
+
+    DamagedStore(Path dataDirectory) {
+        this.store = dataDirectory.resolve(NodeConfig.STORE_FOLDER);
+        this.aside = dataDirectory.resolve(NodeConfig.STORE_FOLDER + "-damaged");
+    }
+
+    /** Moves the store away in one step. */
+    void setAside() {
+        try {
+            if (Files.isSymbolicLink(store)) {
+                throw new IOException("it is a link, and a new store would be on another disk");
+            }
+            delete();
+            Files.move(store, aside, StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            throw new ConsensusException(
+                    new ConsensusError.Corrupt(
+                            store.toString(),
+                            0,
+                            "the store cannot be set aside ("
+                                    + e.getMessage()
+                                    + "): empty it, and start the node again"),
+                    e);
+        }
+    }
+
+    /** Deletes the store that was set aside, and returns whether there was one. */
+    boolean delete() throws IOException {
+        if (!Files.exists(aside)) {
+            return false;
+        }
+        try (Stream<Path> files = Files.walk(aside)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        }
+        return true;
+    }
+}

@@ -1,0 +1,163 @@
+package io.quorate.server.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.ReadMode;
+import io.quorate.kv.client.KvClient;
+import io.quorate.kv.client.KvClientConfig;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Nodes on real files repair them. */
+class RepairTest {
+
+    private static final int KEYS = 5;
+    private static final String SEGMENT = "0000000000000001.wal";
+
+    @TempDir Path directory;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"raft", "paxos"})
+    void logsThatAreAllDamagedInDifferentRecordsRepairEachOther(String engine) throws Exception {
+        try (TestNodes nodes = filled(3, engine)) {
+            for (int id = 1; id <= 3; id++) {
+                nodes.stop(id);
+                flip(file(id, SEGMENT), value(id));
+            }
+            flip(file(2, ".sst"), Bytes.EMPTY);
+            Files.delete(file(3, "/note-0"));
+
+            List<CompletableFuture<Node>> starts =
+                    IntStream.rangeClosed(1, 3)
+                            .mapToObj(nodes::config)
+                            .map(
+                                    config ->
+                                            CompletableFuture.supplyAsync(
+                                                    () -> Node.start(config),
+                                                    task -> new Thread(task).start()))
+                            .toList();
+            try (Node one = starts.get(0).get(1, TimeUnit.MINUTES);
+                    Node two = starts.get(1).get(1, TimeUnit.MINUTES);
+                    Node three = starts.get(2).get(1, TimeUnit.MINUTES)) {
+                List.of(one, two, three).forEach(RepairTest::assertHasAllKeys);
+            }
+        }
+    }
+
+    @Test
+    void theScrubSavesTheStateOfANodeWhoseLogIsDamaged() throws Exception {
+        try (TestNodes nodes = filled(1, "raft")) {
+            flip(file(1, SEGMENT), value(2));
+
+            NodeStop stop = nodes.node(1).stopped().toCompletableFuture().get(1, TimeUnit.MINUTES);
+
+            assertThat(stop.message()).contains(SEGMENT);
+            nodes.stop(1);
+            assertHasAllKeys(nodes.start(1));
+        }
+    }
+
+    @Test
+    void theScrubFindsADamagedTableOfTheStore() throws Exception {
+        try (TestNodes nodes = filled(1, "paxos")) {
+            nodes.stop(1);
+            Node node = nodes.start(1);
+            flip(file(1, ".sst"), Bytes.EMPTY);
+
+            assertThat(node.stopped().toCompletableFuture().get(1, TimeUnit.MINUTES).message())
+                    .contains(".sst");
+            nodes.stop(1);
+            assertHasAllKeys(nodes.start(1));
+        }
+    }
+
+    @Test
+    void aNodeWithoutAGoodCopyOfACommandDoesNotStart() throws Exception {
+        try (TestNodes nodes = filled(1, "raft")) {
+            nodes.stop(1);
+            flip(file(1, SEGMENT), value(2));
+            byte[] damaged = Files.readAllBytes(file(1, SEGMENT));
+
+            assertThatThrownBy(() -> nodes.start(1))
+                    .hasMessageContainingAll(SEGMENT, "cannot be repaired", "no peer");
+            assertThat(file(1, SEGMENT)).hasBinaryContent(damaged);
+        }
+    }
+
+    private TestNodes filled(int count, String engine) throws IOException {
+        TestNodes nodes =
+                TestNodes.replicated(
+                        directory,
+                        count,
+                        "consensus.engine=" + engine,
+                        "consensus.storage=wal",
+                        "kv.store=rocksdb",
+                        "storage.wal.scrub_share=1",
+                        "storage.wal.segment_bytes=16MiB");
+        try (KvClient client = client(nodes.node(nodes.leader()))) {
+            for (int key = 0; key < KEYS; key++) {
+                client.put("default", Bytes.utf8("key " + key), value(key)).join();
+            }
+        }
+        for (int id = 1; id <= count; id++) {
+            assertHasAllKeys(nodes.node(id));
+        }
+        return nodes;
+    }
+
+    private static KvClient client(Node node) {
+        return KvClient.create(KvClientConfig.of(List.of(node.clientAddress())));
+    }
+
+    private static Bytes value(int key) {
+        return Bytes.utf8("the value of key " + key);
+    }
+
+    private static void assertHasAllKeys(Node node) {
+        TestNodes.await(() -> node.engineStatus().orElseThrow().leader().isPresent());
+        try (KvClient client = client(node)) {
+            for (int key = 0; key < KEYS; key++) {
+                assertThat(
+                                client.get(
+                                                "default",
+                                                Bytes.utf8("key " + key),
+                                                ReadMode.LINEARIZABLE)
+                                        .join())
+                        .contains(value(key));
+            }
+        }
+    }
+
+    private Path file(int node, String suffix) throws IOException {
+        try (Stream<Path> files = Files.walk(directory.resolve("data/node-" + node))) {
+            return files.filter(file -> file.toString().endsWith(suffix))
+                    .max(Comparator.naturalOrder())
+                    .orElseThrow();
+        }
+    }
+
+    /** Flips the first byte of {@code content} in a file. */
+    private static void flip(Path path, Bytes content) throws IOException {
+        String bytes = Files.readString(path, StandardCharsets.ISO_8859_1);
+        int at = bytes.indexOf(content.toUtf8());
+        try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
+            file.seek(at);
+            file.write(~bytes.charAt(at));
+        }
+    }
+}
