@@ -665,6 +665,7 @@
               <ignoredNonTestScopedDependencies>
                 <dependency>io.quorate:consensus-runtime</dependency>
                 <dependency>org.junit.jupiter:junit-jupiter-api</dependency>
+                <dependency>org.junit.jupiter:junit-jupiter-params</dependency>
               </ignoredNonTestScopedDependencies>
               <ignoredUsedUndeclaredDependencies>
                 <dependency>org.junit.jupiter:junit-jupiter-api</dependency>

@@ -164,6 +164,7 @@ class ArchitectureTest {
                                 "io.quorate.kv.client..",
                                 "io.quorate.kv.protocol..",
                                 "io.quorate.kv.v1..",
+                                "io.quorate.kv.program",
                                 "io.quorate.admin.v1..",
                                 "io.quorate.kv",
                                 "io.quorate.api.."))

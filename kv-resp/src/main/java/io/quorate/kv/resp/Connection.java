@@ -9,12 +9,14 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.channel.socket.DuplexChannel;
 import io.quorate.api.Bytes;
 import io.quorate.kv.resp.batch.Lanes;
 import io.quorate.kv.resp.batch.Pipeline;
 import io.quorate.kv.resp.command.Client;
 import io.quorate.kv.resp.command.Server;
 import java.io.IOException;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,10 +28,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Pipeline.
 
     private static final Logger LOG = LoggerFactory.getLogger(Connection.class);
 
-    /**
-     * How long a client may stay unknown and silent, or leave its replies unread while requests
-     * wait.
-     */
+    /** How long a client may stay unknown and silent, or leave its replies unread. */
     private static final long STALL_SECONDS = 60;
 
     /** A write that waits takes this much memory, however short it is. */
@@ -135,7 +134,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Pipeline.
     private void sent(int size) {
         boolean waited = isBackedUp();
         unreadBytes -= size;
-        if (waited || ended) {
+        if (waited || ended || unreadBytes > 0) {
             client.markActive();
         }
         if (heldBytes() < countedBytes) {
@@ -160,8 +159,24 @@ final class Connection extends ChannelInboundHandlerAdapter implements Pipeline.
     /** Closes the connection after the replies that were sent already. */
     @Override
     public void abandon() {
+        boolean stillSends = !input.isExhausted();
         end();
-        channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
+        channel.writeAndFlush(Unpooled.EMPTY_BUFFER)
+                .addListener(written -> closeAfterReplies(stillSends));
+    }
+
+    /**
+     * Closing with unread requests would reset the connection and lose replies, so they are
+     * discarded for a moment first.
+     */
+    private void closeAfterReplies(boolean stillSends) {
+        if (stillSends && channel instanceof DuplexChannel socket) {
+            socket.config().setAutoRead(true);
+            socket.shutdownOutput();
+            socket.eventLoop().schedule(this::close, 1, TimeUnit.SECONDS);
+        } else {
+            close();
+        }
     }
 
     private void close() {
@@ -196,7 +211,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Pipeline.
             return true;
         }
         return idle > STALL_SECONDS
-                && (isBackedUp()
+                && (unreadBytes > 0
                         || ended
                         || !(input.wasAuthenticated() || client.isAuthenticated()));
     }

@@ -148,7 +148,36 @@ class BatchesTest {
     void execDoesNotRunAfterAFailedWatch() {
         node.faults.add(run -> FakeNode.failed(KvErrorCode.CORRUPT));
         assertThat(client.ask("watch k", "multi", "incr k", "exec"))
-                .isEqualTo("-ERR CORRUPT +OK +QUEUED *-1");
+                .startsWith("-ERR CORRUPT +OK +QUEUED -EXECABORT");
+    }
+
+    @Test
+    void aRefusedExecEndsItsTransaction() {
+        assertThat(client.ask("multi", "incr n", "exec now")).contains("-EXECABORT");
+        assertThat(client.ask("incr n")).isEqualTo(":1");
+    }
+
+    @Test
+    void aSlowSearchIsNotStartedAgain() {
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        node.otherwise = run -> done.thenCompose(now -> run.get());
+        client.send("keys *");
+
+        frontEnd.passSeconds(9);
+        done.complete(null);
+
+        assertThat(client.replies()).isEqualTo("*0");
+        assertThat(node.programCalls).isEqualTo(1);
+    }
+
+    @Test
+    void largeReadsBeforeAWriteLeaveTheLogAfterTheFirst() {
+        client.ask("setrange big 1048575 x");
+        long before = node.store.appliedPosition();
+
+        assertThat(client.ask("get big\r\n".repeat(5) + "incr n")).endsWith(":1");
+
+        assertThat(node.store.appliedPosition()).isEqualTo(before + 2);
     }
 
     @Test

@@ -106,6 +106,16 @@ class ConnectionTest {
     }
 
     @Test
+    void closesAClientThatLeavesAnyReplyUnreadForAMinute() {
+        client.reads = false;
+        client.ask("ping");
+
+        client.idle(61);
+
+        assertThat(client.channel.isOpen()).isFalse();
+    }
+
+    @Test
     void closesTheConnectionThatOutgrowsTheSharedMemory() {
         List<TestFrontEnd.Peer> peers = Stream.generate(frontEnd::connect).limit(6).toList();
         peers.forEach(peer -> peer.ask("multi", set(1 << 20)));

@@ -78,6 +78,9 @@ final class Batch {
         while (shares.get(lastReached).end() < results.size()) {
             lastReached++;
         }
+        if (results.size() < jobs.size()) {
+            shares.get(lastReached).pipeline().markHeavy();
+        }
         Collections.rotate(shares, -lastReached - 1);
         resume();
     }

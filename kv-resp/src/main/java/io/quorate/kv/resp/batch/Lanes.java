@@ -21,7 +21,7 @@ public final class Lanes {
         ProgramCalls calls = new ProgramCalls(node.service(), loop);
         this.writes = new Lane(loop, Access.WRITE, bytesMax, calls::write);
         this.reads = new Lane(loop, Access.READ, bytesMax, calls::query);
-        this.searches = new Lane(loop, Access.SEARCH, bytesMax, calls::query);
+        this.searches = new Lane(loop, Access.SEARCH, bytesMax, calls::search);
     }
 
     void enter(Pipeline pipeline, Access access) {

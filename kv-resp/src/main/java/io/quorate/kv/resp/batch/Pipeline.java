@@ -32,6 +32,7 @@ public final class Pipeline {
     private final Deque<Job> jobs = new ArrayDeque<>();
     private long bytes;
     private boolean scheduled;
+    private boolean heavy;
 
     public Pipeline(Lanes lanes, Owner owner) {
         this.lanes = lanes;
@@ -52,6 +53,7 @@ public final class Pipeline {
     }
 
     public void add(Job job) {
+        heavy &= !jobs.isEmpty();
         jobs.add(job);
         bytes += job.bytes();
     }
@@ -83,7 +85,9 @@ public final class Pipeline {
     private Access nextAccess() {
         for (Job job : jobs) {
             if (job.access() != Access.READ) {
-                return job.access() == Access.WRITE ? Access.WRITE : jobs.getFirst().access();
+                return job.access() == Access.WRITE && !heavy
+                        ? Access.WRITE
+                        : jobs.getFirst().access();
             }
         }
         return Access.READ;
@@ -96,6 +100,13 @@ public final class Pipeline {
                 return;
             }
         }
+    }
+
+    /**
+     * Its jobs have ended a batch early. Until it is empty, its leading reads stay out of the log.
+     */
+    void markHeavy() {
+        heavy = true;
     }
 
     void resume() {

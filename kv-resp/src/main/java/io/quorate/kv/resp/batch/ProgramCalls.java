@@ -38,8 +38,15 @@ final class ProgramCalls {
     }
 
     CompletionStage<ByteString> query(ProgramCall call) {
-        QueryRequest request = QueryRequest.newBuilder().setProgramCall(call).build();
-        return Retry.harmless(loop, () -> service.call(KvMethod.QUERY, request))
+        return Retry.harmless(loop, () -> ask(call));
+    }
+
+    CompletionStage<ByteString> search(ProgramCall call) {
+        return Retry.slow(loop, () -> ask(call));
+    }
+
+    private CompletionStage<ByteString> ask(ProgramCall call) {
+        return service.call(KvMethod.QUERY, QueryRequest.newBuilder().setProgramCall(call).build())
                 .thenApply(QueryReply::getReply);
     }
 

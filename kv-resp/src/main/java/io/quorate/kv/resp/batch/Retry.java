@@ -44,6 +44,7 @@ final class Retry<A> {
     private final EventExecutor loop;
     private final Supplier<CompletionStage<A>> call;
     private final boolean writes;
+    private final long silenceMillis;
     private final long deadlineNanos;
     private final CompletableFuture<A> outcome = new CompletableFuture<>();
     private Future<?> timer = CompletableFuture.completedFuture(null);
@@ -51,21 +52,31 @@ final class Retry<A> {
     private int unanswered;
     private boolean anyUnknown;
 
-    private Retry(EventExecutor loop, Supplier<CompletionStage<A>> call, boolean writes) {
+    private Retry(
+            EventExecutor loop,
+            Supplier<CompletionStage<A>> call,
+            boolean writes,
+            long silenceMillis) {
         this.loop = loop;
         this.call = call;
         this.writes = writes;
+        this.silenceMillis = silenceMillis;
         this.deadlineNanos = loop.ticker().nanoTime() + PATIENCE.toNanos();
     }
 
     /** A call that changes no data of clients. */
     static <A> CompletionStage<A> harmless(EventExecutor loop, Supplier<CompletionStage<A>> call) {
-        return new Retry<>(loop, call, false).start();
+        return new Retry<>(loop, call, false, FIRST_SILENCE_MILLIS).start();
+    }
+
+    /** A read that may take long. A second attempt beside it would only slow it down. */
+    static <A> CompletionStage<A> slow(EventExecutor loop, Supplier<CompletionStage<A>> call) {
+        return new Retry<>(loop, call, false, PATIENCE.toMillis()).start();
     }
 
     /** A call with the mark of a session. */
     static <A> CompletionStage<A> write(EventExecutor loop, Supplier<CompletionStage<A>> call) {
-        return new Retry<>(loop, call, true).start();
+        return new Retry<>(loop, call, true, FIRST_SILENCE_MILLIS).start();
     }
 
     static boolean isTransient(ErrorDetail why) {
@@ -90,7 +101,7 @@ final class Retry<A> {
             return;
         }
         unanswered++;
-        attemptAfter(FIRST_SILENCE_MILLIS * unanswered);
+        attemptAfter(silenceMillis * unanswered);
         call.get().whenCompleteAsync(this::answered, loop);
     }
 

@@ -62,7 +62,7 @@ public final class Client {
         } catch (RespError e) {
             // A web page can make a browser send commands in the body of an HTTP request.
             quitting |= request.word(0).equals("post") || request.word(0).equals("host:");
-            return refuse(e);
+            return request.word(0).equals("exec") && transaction.isOpen() ? abort(e) : refuse(e);
         }
         lastCommand = command.name();
         try {
@@ -72,6 +72,15 @@ public final class Client {
         } catch (RespError e) {
             return Job.answered(Reply.of(e));
         }
+    }
+
+    private Job abort(RespError why) {
+        transaction.clear();
+        return Job.answered(
+                Reply.of(
+                        new RespError(
+                                "EXECABORT Transaction discarded because of: "
+                                        + why.getMessage())));
     }
 
     /** Refuses a request, and with it the open transaction. */

@@ -14,12 +14,16 @@ import io.quorate.kv.v1.ErrorDetail;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Who a client is, and what it may do. The node's answers are kept only for one run of requests, so
  * a revoked token ends open connections' rights too.
  */
 final class Identity {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Identity.class);
 
     private final KvNode node;
     private final Channel channel;
@@ -70,6 +74,10 @@ final class Identity {
         Optional<KvToken> shown = Optional.of(KvToken.shown(secret));
         Optional<KvFailure> refusal = node.refusal(callerWith(shown), KvRole.READ, "auth");
         if (refusal.isPresent()) {
+            LOG.warn(
+                    "refuses AUTH from {}: {}",
+                    channel.remoteAddress(),
+                    refusal.get().getMessage());
             throw new RespError(
                     "WRONGPASS invalid username-password pair: " + refusal.get().getMessage());
         }

@@ -111,13 +111,11 @@ final class Transaction {
     /** Ends the transaction with EXEC. */
     Job execute(Client client) {
         try {
-            if (spoiled) {
+            if (spoiled || missesWatch) {
                 throw new RespError("EXECABORT Transaction discarded because of previous errors.");
             }
-            return missesWatch
-                    ? Job.answered(client.newReply().nilArray().bytes())
-                    : new Execution(client, client.isResp3(), List.copyOf(queue))
-                            .job(List.copyOf(watches.values()));
+            return new Execution(client, client.isResp3(), List.copyOf(queue))
+                    .job(List.copyOf(watches.values()));
         } finally {
             clear();
         }
