@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 
 /**
  * The repair of a storage, before any engine runs on it. Meanwhile the node only exchanges commands
- * and snapshots: it neither votes nor confirms. It waits as long as no peer has what it lacks.
+ * and snapshots: it counts in no quorum. It waits as long as no peer has what it lacks.
  */
 public final class Repair implements AutoCloseable {
 

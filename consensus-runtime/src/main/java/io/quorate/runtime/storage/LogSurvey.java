@@ -207,7 +207,7 @@ final class LogSurvey implements AutoCloseable {
                 throw unknown(
                         number,
                         number == from ? end.end() : 0,
-                        "the end of the log is damaged after a crash, so later votes may be lost");
+                        "the end of the log is damaged after a crash, so later records may be lost");
             }
         }
     }

@@ -74,12 +74,12 @@ class DamagedStorageTest {
     @Test
     void afterACrashTheEndOfTheLogMustBeIntact() throws IOException {
         written();
-        assertRefused(disk.copy().without(SEGMENT), "later votes may be lost");
-        assertRefused(disk.copy().flip(SEGMENT, payloadOf(3), 1), "later votes may be lost");
+        assertRefused(disk.copy().without(SEGMENT), "later records may be lost");
+        assertRefused(disk.copy().flip(SEGMENT, payloadOf(3), 1), "later records may be lost");
         assertRefused(
                 disk.copy()
                         .replace(SEGMENT, Arrays.copyOf(disk.bytes(SEGMENT), 4 * WalFormat.SECTOR)),
-                "later votes may be lost");
+                "later records may be lost");
         assertThat(
                         damaged(
                                         disk.flip(SEGMENT, payloadOf(2), 1)
@@ -94,7 +94,7 @@ class DamagedStorageTest {
         storage.syncOutlines();
         append(storage.storage(), Bytes.wrap(new byte[15 << 10]));
         assertRefused(
-                afterPowerLoss().without(WalFormat.segmentName(2)), "later votes may be lost");
+                afterPowerLoss().without(WalFormat.segmentName(2)), "later records may be lost");
     }
 
     @Test
