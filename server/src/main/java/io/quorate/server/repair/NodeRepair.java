@@ -227,9 +227,8 @@ public final class NodeRepair {
     /** Adds the repairs and the work of the scrub to a status. */
     public void addTo(StatusReply.Builder status) {
         Upkeep running = upkeep;
-        if (running != null) {
-            report.addTo(status.putCounters("scrubbed_bytes", running.scrubbedBytes()));
-        }
+        status.putCounters("scrubbed_bytes", running == null ? 0 : running.scrubbedBytes());
+        report.addTo(status);
     }
 
     /** Ends what {@link #watch} has begun, before the parts of the node close. */

@@ -36,7 +36,7 @@ class RepairTest {
     void logsThatAreAllDamagedInDifferentRecordsRepairEachOther(String engine) throws Exception {
         try (TestNodes nodes = filled(3, engine)) {
             for (int id = 1; id <= 3; id++) {
-                nodes.stop(id);
+                nodes.node(id).kill();
                 flip(file(id, SEGMENT), value(id));
             }
             flip(file(2, ".sst"), Bytes.EMPTY);
@@ -55,6 +55,7 @@ class RepairTest {
                     Node two = starts.get(1).get(1, TimeUnit.MINUTES);
                     Node three = starts.get(2).get(1, TimeUnit.MINUTES)) {
                 List.of(one, two, three).forEach(RepairTest::assertHasAllKeys);
+                List.of(one, two, three).forEach(Node::kill);
             }
         }
     }
