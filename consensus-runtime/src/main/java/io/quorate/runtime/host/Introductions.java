@@ -81,6 +81,7 @@ final class Introductions {
 
     private boolean isSaving;
     private boolean isDirty;
+    private boolean isLastWritten;
     private long savedNanos;
     private long told;
     private long toldNanos;
@@ -256,7 +257,10 @@ final class Introductions {
                 HostMessages.introduction(new Introduction(self, known.opening())));
         // The note outlives this life: enough restarts would otherwise hide the loss.
         acquaintances.estrange(from);
-        save();
+        // At once: the node stops, and would drop a task in the background.
+        Attempt.run(
+                () -> write(acquaintances.encode(), true),
+                failure -> LOG.warn("node {} cannot note its amnesia", context.self(), failure));
         loop.stopFor(amnesia(from, known.toString()).asException());
     }
 
@@ -346,7 +350,7 @@ final class Introductions {
                 () ->
                         Attempt.run(
                                 () -> {
-                                    context.storage().putNote(context.group(), note);
+                                    write(note, false);
                                     loop.onLoop(this::saved);
                                 },
                                 failure -> loop.onLoop(() -> notSaved(failure))));
@@ -355,6 +359,14 @@ final class Introductions {
     /**
      * On a full disk the older note stays, and peers wait for their answers until there is room.
      */
+    /** Writes the note on any lane. No older one replaces the last. */
+    private synchronized void write(Bytes note, boolean isLast) {
+        if (!isLastWritten) {
+            isLastWritten = isLast;
+            context.storage().putNote(context.group(), note);
+        }
+    }
+
     private void notSaved(Throwable failure) {
         boolean isFull =
                 failure instanceof ConsensusException known
