@@ -94,6 +94,22 @@ public final class RepairableGroup {
         return upkeep;
     }
 
+    /**
+     * Whether the storage has never had a record. A damaged one counts as used. It must not be
+     * open.
+     */
+    public boolean isUnused(Consumer<String> repaired) {
+        try (StoredGroup stored = open(repaired)) {
+            RepairableStorage files = Objects.requireNonNull(opened);
+            return stored.enginesByLog().keySet().stream().allMatch(log -> files.lastLsn(log) == 0);
+        } catch (ConsensusException e) {
+            if (e.error() instanceof ConsensusError.Corrupt) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
     private RepairLink link(Transport transport) {
         return new RepairLink(
                 context.cluster(),

@@ -6,9 +6,12 @@ import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.NodeId;
 import io.quorate.api.SnapshotInfo;
+import io.quorate.runtime.storage.DiskFullException;
 import io.quorate.runtime.storage.RepairableStorage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.ClosedChannelException;
+import java.nio.file.FileSystemException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
@@ -24,6 +27,9 @@ public final class Upkeep implements AutoCloseable {
     private static final int SNAPSHOT_PAUSE_TICKS = 5;
     private static final long PAUSE_NANOS_MAX = 300_000_000_000L;
     private static final int BLANKS_MAX = 1_024;
+
+    /** How long a node with a damaged log runs on for a snapshot. */
+    private static final long LAST_SNAPSHOT_NANOS = 60_000_000_000L;
 
     /** The node around it. Called on any thread. */
     public interface Owner {
@@ -64,6 +70,7 @@ public final class Upkeep implements AutoCloseable {
     private final AtomicLong scrubbedBytes = new AtomicLong();
     private long scrubNanos;
     private long damagedTicks;
+    private boolean hasFoundDamage;
     private boolean isStopping;
 
     /** Does nothing before {@link #start}. */
@@ -130,6 +137,9 @@ public final class Upkeep implements AutoCloseable {
             return;
         }
         lender.endIdleLoans();
+        if (hasFoundDamage) {
+            return;
+        }
         long begun = link.lanes().nanoTime();
         if (pace.share > 0 && begun - scrubNanos >= 0) {
             scrub();
@@ -155,11 +165,15 @@ public final class Upkeep implements AutoCloseable {
             scrubbedBytes.addAndGet(storage.scrub());
         } catch (ConsensusException e) {
             LOG.warn("the scrub has found damage: {}", e.getMessage());
-            isStopping = true;
+            hasFoundDamage = true;
+            link.lanes().loopAfter(LAST_SNAPSHOT_NANOS, () -> stop(e.error()));
             // With a snapshot, the repair needs no peer for the commands that were applied.
             engine.snapshot().whenComplete((position, failure) -> owner.stop(e.error()));
-        } catch (IOException e) {
+        } catch (DiskFullException | FileSystemException | ClosedChannelException e) {
             LOG.warn("the scrub skips a file: {}", e.toString());
+        } catch (IOException e) {
+            // It may be a failed sync, which the next step must not repeat.
+            stop(new ConsensusError.StorageFailed("the disk has failed during the scrub: " + e));
         }
     }
 

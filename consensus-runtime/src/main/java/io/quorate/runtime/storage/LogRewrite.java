@@ -27,6 +27,7 @@ final class LogRewrite implements AutoCloseable {
     private long at;
     private long lastBatch;
     private boolean isBegun;
+    private boolean mayBeListed;
 
     LogRewrite(
             Disk disk, Manifest old, RedundantFiles redundancy, long segmentBytes, long lastBatch)
@@ -104,6 +105,7 @@ final class LogRewrite implements AutoCloseable {
         long last = Objects.requireNonNull(segment).number();
         endSegment();
         redundancy.outlines().sync();
+        mayBeListed = true;
         new Manifest(old.identity(), old.lastSegment() + 1, last, firstLsns)
                 .writeTo(disk, redundancy);
         SyncedMark.replace(
@@ -114,6 +116,12 @@ final class LogRewrite implements AutoCloseable {
     public void close() throws IOException {
         if (segment != null) {
             segment.close();
+            // A rewrite that has filled the disk must not leave it full.
+            for (long number = segment.number();
+                    !mayBeListed && number > old.lastSegment();
+                    number--) {
+                disk.remove(WalFormat.segmentName(number));
+            }
         }
     }
 }

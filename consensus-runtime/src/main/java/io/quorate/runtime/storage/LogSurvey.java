@@ -57,7 +57,7 @@ final class LogSurvey implements AutoCloseable {
         }
         if (mark.isPresent()) {
             checkEnd(mark.get());
-        } else if (isLastOutlined) {
+        } else if (isLastOutlined && isBlankAfterEnd()) {
             checkTail(manifest.lastSegment());
         } else {
             throw unknown(
@@ -67,6 +67,17 @@ final class LogSurvey implements AutoCloseable {
                             + SyncedMark.NAME
                             + "' is lost, and no outline shows the end of the log");
         }
+    }
+
+    /** Without the mark, other bytes than zeros may be a synced batch whose outline was lost. */
+    private boolean isBlankAfterEnd() throws IOException {
+        for (Segment segment : segments.tailMap(end.segment()).values()) {
+            long from = segment.number() == end.segment() ? end.end() : WalFormat.FIRST_BATCH;
+            if (SegmentRest.of(segment, from, from).dirtyEnd() > from) {
+                return false;
+            }
+        }
+        return true;
     }
 
     Set<Integer> logs() {

@@ -60,6 +60,10 @@ final class RedundantFiles implements Redundancy {
         return copies;
     }
 
+    SnapshotHeaders headers() {
+        return headers;
+    }
+
     OutlineFiles outlines() {
         return outlines;
     }

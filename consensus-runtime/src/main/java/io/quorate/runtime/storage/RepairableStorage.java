@@ -1,6 +1,7 @@
 package io.quorate.runtime.storage;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.LogFormat;
 import io.quorate.api.SnapshotStore;
@@ -77,6 +78,7 @@ public final class RepairableStorage implements Holdings {
 
     /** Makes the outlines of all records so far durable. */
     public void syncOutlines() throws IOException {
+        redundancy.headers().requireSound();
         redundancy.outlines().sync();
     }
 

@@ -3,7 +3,9 @@ package io.quorate.runtime.storage;
 import io.quorate.api.SnapshotInfo;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.FileSystemException;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,6 +21,7 @@ final class SnapshotHeaders {
     private static final String PREFIX = Copies.PREFIX + "header-";
 
     private final Disk disk;
+    private volatile @Nullable IOException failure;
 
     SnapshotHeaders(Disk disk) {
         this.disk = disk;
@@ -32,11 +35,21 @@ final class SnapshotHeaders {
     /** Writes the copy, unless it is intact. The snapshot counts without it, too. */
     void keep(int group, SnapshotInfo snapshot) {
         try {
-            if (!read(PREFIX + group, group).equals(Optional.of(snapshot))) {
+            if (failure == null && !read(PREFIX + group, group).equals(Optional.of(snapshot))) {
                 write(PREFIX + group, group, snapshot);
             }
-        } catch (IOException e) {
+        } catch (DiskFullException | FileSystemException e) {
             LOG.debug("the header of the snapshot at {} has no copy yet", snapshot.position(), e);
+        } catch (IOException e) {
+            failure = e;
+        }
+    }
+
+    /** Throws if a copy has failed in a write or a sync, which is never tried again. */
+    void requireSound() throws IOException {
+        IOException known = failure;
+        if (known != null) {
+            throw known;
         }
     }
 

@@ -3,6 +3,8 @@ package io.quorate.runtime.storage;
 import io.quorate.api.SnapshotInfo;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +59,12 @@ final class SnapshotScrub {
                     || !readsOn(file, pass)) {
                 store.foundDamaged(snapshot);
             }
-        } catch (IOException missingOrUnreadable) {
+        } catch (FileSystemException notOpened) {
+            // A lack of rights or of file descriptors is no damage.
+            if (notOpened instanceof NoSuchFileException) {
+                store.foundDamaged(snapshot);
+            }
+        } catch (IOException unreadable) {
             store.foundDamaged(snapshot);
         }
         return pass.offset - before;

@@ -105,6 +105,17 @@ class DamagedStorageTest {
     }
 
     @Test
+    void withoutTheMarkADamagedLastBatchWithoutOutlineIsNotDropped() throws IOException {
+        RepairableStorage storage = written();
+        storage.syncOutlines();
+        append(storage.storage(), Bytes.utf8("4:d"));
+
+        assertRefused(
+                afterPowerLoss().without(SyncedMark.NAME).flip(SEGMENT, 4 * WalFormat.SECTOR, 1),
+                "no outline shows the end");
+    }
+
+    @Test
     void copiesDoNotCountAfterAWriterThatDidNotKeepThem() {
         written().storage().close();
         try (Storage plain = WalNode.open(disk).storage) {

@@ -101,6 +101,14 @@ public final class NodeRepair {
     private void repair(ConsensusError.Corrupt damage) {
         report.progress("has found: " + damage.message());
         if (parts.isInStore(damage)) {
+            if (config.members().size() == 1 && files().isUnused(report::repaired)) {
+                throw new ConsensusError.Corrupt(
+                                damage.file(),
+                                damage.offset(),
+                                damage.detail()
+                                        + "; it cannot be repaired: the log is empty, and there is no peer")
+                        .asException();
+            }
             damagedStore.setAside();
             return;
         }

@@ -52,6 +52,7 @@ class AccessTableTest {
                     Map.entry("Write", KvRole.WRITE),
                     Map.entry("ReadVersion", KvRole.READ),
                     Map.entry("Get", KvRole.READ),
+                    Map.entry("Query", KvRole.READ),
                     Map.entry("Range", KvRole.READ),
                     Map.entry("RangeStream", KvRole.READ),
                     Map.entry("ListColumnFamilies", KvRole.READ),

@@ -100,6 +100,19 @@ class RepairTest {
         }
     }
 
+    @Test
+    void aDamagedStoreIsKeptIfItIsTheLastCopy() throws Exception {
+        try (TestNodes nodes = filled(1, "raft")) {
+            nodes.stop(1);
+            Path table = file(1, ".sst");
+            flip(table, Bytes.EMPTY);
+            Files.move(file(1, "/consensus"), directory.resolve("unmounted"));
+
+            assertThatThrownBy(() -> nodes.start(1)).hasMessageContaining("the log is empty");
+            assertThat(table).exists();
+        }
+    }
+
     private TestNodes filled(int count, String engine) throws IOException {
         TestNodes nodes =
                 TestNodes.replicated(
