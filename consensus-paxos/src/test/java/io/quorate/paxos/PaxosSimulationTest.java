@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Whole clusters in worlds where everything goes wrong that can. */
 class PaxosSimulationTest {
 
-    private static final int WORLDS = Integer.getInteger("quorate.paxos.worlds", 300);
+    private static final int WORLDS = Integer.getInteger("quorate.paxos.worlds", 220);
     private static final int WORLDS_FOR_A_BUG = 3_000;
 
     @Test

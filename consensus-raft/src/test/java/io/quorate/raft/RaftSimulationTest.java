@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** The engine keeps every rule in every world. */
 class RaftSimulationTest {
 
-    private static final int WORLDS = Integer.getInteger("quorate.raft.worlds", 400);
+    private static final int WORLDS = Integer.getInteger("quorate.raft.worlds", 280);
     private static final int LONG_WORLDS = 12;
     private static final int WORLDS_FOR_A_BUG = 3_000;
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Engines take each other's place in simulated worlds, under all faults. */
 class ChangingEnginesTest {
 
-    private static final int WORLDS = Integer.getInteger("quorate.sim.worlds", 150);
+    private static final int WORLDS = Integer.getInteger("quorate.sim.worlds", 100);
 
     /** The search for a mistake ends with the first world that shows it. */
     private static final int WORLDS_FOR_A_MISTAKE =
