@@ -6,6 +6,7 @@ import io.quorate.api.Bytes;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -40,6 +41,13 @@ class EncodedKindsTest {
                 "010200000000000000050000000000000000000000000000");
         kinds.put(new KvCommand.OpenSession(7), "01030000000000000005000000000000000007");
         kinds.put(new KvCommand.EndSession(7), "01040000000000000005000000000000000007");
+        kinds.put(
+                new KvCommand.Run(
+                        new ProgramId("p", 1), List.of(KEY), new KvLimits(8, 8), List.of()),
+                "0105000000000000000500"
+                        + "00000001000000080000000800200000"
+                        + "00000000000000017000000001000000016b");
+        kinds.put(new KvCommand.Tick(), "0106000000000000000500");
         check(
                 KvCommand.Action.class,
                 kinds,
