@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Engines take each other's place in simulated worlds, under all faults. */
@@ -42,6 +43,20 @@ class ChangingEnginesTest {
     }
 
     @Test
+    void everyPlantedMistakeFitsTheSources() throws IOException {
+        for (PlantedMistake mistake : PlantedMistake.all()) {
+            Path classes = Files.createTempDirectory(directory, "mistake");
+            MistakenClasses.with(mistake, SOURCES, classes);
+
+            assertThat(classes).as(mistake.name()).isNotEmptyDirectory();
+        }
+    }
+
+    @Test
+    @EnabledIfSystemProperty(
+            named = "quorate.planted.worlds",
+            matches = ".+",
+            disabledReason = "takes minutes; -Psoak runs it")
     void plantedMistakesAreFound() {
         List<PlantedMistake> mistakes = List.of(PlantedMistake.all());
         List<String> missed =
