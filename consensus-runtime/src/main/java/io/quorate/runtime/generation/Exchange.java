@@ -171,9 +171,6 @@ final class Exchange {
     private void askWhere() {
         TreeSet<NodeId> others = new TreeSet<>();
         site.router().known().forEach(member -> others.add(member.id()));
-        for (Member member : site.context().initialMembers().members()) {
-            others.add(member.id());
-        }
         others.remove(site.context().self());
         Control where = new Control.Where(succession.active().generation().number());
         others.forEach(node -> send(node, where));

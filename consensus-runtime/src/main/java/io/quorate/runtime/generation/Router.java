@@ -28,6 +28,7 @@ final class Router implements EnvelopeListener {
 
     private final Transport transport;
     private final int group;
+    private final List<Member> configured;
     private final Consumer<Envelope> control;
 
     /** Replaced as a whole. */
@@ -43,11 +44,13 @@ final class Router implements EnvelopeListener {
     private volatile int heardOf;
 
     /**
+     * @param configured the members that the node was started with
      * @param control takes, without blocking, the envelopes about the change itself
      */
-    Router(Transport transport, int group, Consumer<Envelope> control) {
+    Router(Transport transport, int group, List<Member> configured, Consumer<Envelope> control) {
         this.transport = transport;
         this.group = group;
+        this.configured = configured;
         this.control = control;
     }
 
@@ -147,22 +150,26 @@ final class Router implements EnvelopeListener {
         }
     }
 
-    /** The members that some engine here has named. */
+    /**
+     * The members that some engine here has named, and the configured ones. One of those may have
+     * joined the generation and become its leader while this node was behind.
+     */
     Collection<Member> known() {
         TreeMap<NodeId, Member> all = new TreeMap<>();
         synchronized (peers) {
-            for (List<Member> members : peers.descendingMap().values()) {
-                for (Member member : members) {
-                    boolean isTaken =
-                            all.values().stream()
-                                    .anyMatch(other -> other.address().equals(member.address()));
-                    if (!isTaken) {
-                        all.putIfAbsent(member.id(), member);
-                    }
-                }
+            peers.descendingMap().values().forEach(members -> addNew(members, all));
+        }
+        addNew(configured, all);
+        return all.values();
+    }
+
+    private static void addNew(List<Member> members, TreeMap<NodeId, Member> all) {
+        for (Member member : members) {
+            if (all.values().stream()
+                    .noneMatch(other -> other.address().equals(member.address()))) {
+                all.putIfAbsent(member.id(), member);
             }
         }
-        return all.values();
     }
 
     /** The transport as the engine of one generation sees it. */

@@ -75,7 +75,12 @@ public final class SwitchableEngine implements ConsensusEngine {
     private long plans;
 
     private SwitchableEngine(EngineContext context, String first, Engines engines, Lanes lanes) {
-        Router router = new Router(context.transport(), context.group(), this::receive);
+        Router router =
+                new Router(
+                        context.transport(),
+                        context.group(),
+                        context.initialMembers().members(),
+                        this::receive);
         this.lanes = lanes;
         this.site =
                 new Site(

@@ -10,6 +10,7 @@ import io.quorate.api.EngineContext;
 import io.quorate.api.EngineListener;
 import io.quorate.api.EngineProvider;
 import io.quorate.api.EngineStatus;
+import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeId;
@@ -175,6 +176,10 @@ final class SoloEngine implements ConsensusEngine {
     @Override
     public void close() {
         closed = true;
+    }
+
+    void namePeers(Member... peers) {
+        context.transport().updatePeers(List.of(peers));
     }
 
     boolean isClosed() {

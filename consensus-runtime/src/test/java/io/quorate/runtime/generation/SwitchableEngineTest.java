@@ -306,6 +306,20 @@ class SwitchableEngineTest {
         assertThat(engine.generation().orElseThrow().number()).isZero();
     }
 
+    @Test
+    void aConfiguredNodeStaysReachableUntilAMemberTakesItsAddress() throws Exception {
+        begin();
+        in(first).propose(CLOSE.encode());
+        Member self = Member.voter(SELF, "one");
+        Member successor = Member.voter(NodeId.of(3), "two");
+
+        in(next).namePeers(self);
+        assertThat(post.peers).containsExactly(self, Member.voter(OTHER, "two"));
+
+        in(next).namePeers(self, successor);
+        assertThat(post.peers).containsExactly(self, successor);
+    }
+
     private static void await(BooleanSupplier condition) throws InterruptedException {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
         while (!condition.getAsBoolean()) {
@@ -327,6 +341,7 @@ class SwitchableEngineTest {
     /** Keeps what is sent to the other node. */
     private static final class Post implements Transport {
         private final BlockingQueue<Envelope> sent = new LinkedBlockingQueue<>();
+        private volatile List<Member> peers = List.of();
         private volatile EnvelopeListener listener = (channel, envelope) -> {};
 
         Control next() throws InterruptedException {
@@ -375,7 +390,9 @@ class SwitchableEngineTest {
         }
 
         @Override
-        public void updatePeers(List<Member> members) {}
+        public void updatePeers(List<Member> members) {
+            peers = members;
+        }
 
         @Override
         public List<PeerLink> links() {
