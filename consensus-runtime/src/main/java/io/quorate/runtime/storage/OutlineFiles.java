@@ -2,6 +2,7 @@ package io.quorate.runtime.storage;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.FileSystemException;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -64,7 +65,10 @@ final class OutlineFiles {
         return disk.list().contains(name(segment)) ? disk.open(name(segment), false) : null;
     }
 
-    /** Adds an entry, unless the disk is full; the scrub adds it later then. */
+    /**
+     * Adds an entry, unless the disk is full or the file cannot be opened; the scrub adds it later
+     * then.
+     */
     synchronized void append(long segment, ByteBuffer entry) throws IOException {
         try {
             DiskFile open = file;
@@ -79,14 +83,26 @@ final class OutlineFiles {
             open.write(size, entry);
             size += length;
             unsynced.add(segment);
-        } catch (DiskFullException e) {
-            LOG.debug("there is no room for an outline of segment {}", segment, e);
+        } catch (DiskFullException | FileSystemException e) {
+            LOG.debug("an outline of segment {} is left to the scrub", segment, e);
         }
     }
 
-    /** Makes the entries durable. Appends go on meanwhile. */
+    /** Makes the entries durable, unless no file can be opened now. Appends go on meanwhile. */
     void sync() throws IOException {
         List<Long> segments = takeUnsynced();
+        try {
+            sync(segments);
+        } catch (FileSystemException notOpened) {
+            // No sync has failed: that throws a plain IOException.
+            LOG.debug("the outlines of segments {} are synced later", segments, notOpened);
+            synchronized (this) {
+                unsynced.addAll(segments);
+            }
+        }
+    }
+
+    private void sync(List<Long> segments) throws IOException {
         for (long segment : segments) {
             try (DiskFile written = openIfThere(segment)) {
                 if (written != null) {

@@ -182,6 +182,25 @@ class DamagedStorageTest {
     }
 
     @Test
+    void outlinesWaitWhileNoFileCanBeOpened() throws IOException {
+        RepairableStorage storage = written();
+        storage.scrub();
+        byte[] outlines = disk.bytes(OUTLINES);
+
+        disk.lacksDescriptors = true;
+        append(storage.storage(), Bytes.utf8("4:d"));
+        storage.syncOutlines();
+        assertThat(storage.lastLsn(0)).isEqualTo(4);
+
+        disk.lacksDescriptors = false;
+        storage.syncOutlines();
+        assertThat(afterPowerLoss().bytes(OUTLINES)).isEqualTo(outlines);
+        storage.scrub();
+        storage.storage().close();
+        assertThat(damaged(disk.without(SEGMENT)).outlines(0)).hasSize(4);
+    }
+
+    @Test
     void outlinesKeepTheirBytes() {
         written();
         assertThat(Bytes.wrap(disk.bytes(OUTLINES), 0, 50).toHex())

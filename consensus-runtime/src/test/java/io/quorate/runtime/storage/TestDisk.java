@@ -2,6 +2,7 @@ package io.quorate.runtime.storage;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.FileSystemException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -55,6 +56,9 @@ final class TestDisk implements Disk {
 
     /** Whether no file can take more bytes than it has. */
     boolean full;
+
+    /** Whether the process has too many open files. */
+    boolean lacksDescriptors;
 
     /** Whether bytes that are written over need room too. */
     boolean copiesOnWrite;
@@ -192,6 +196,9 @@ final class TestDisk implements Disk {
 
     @Override
     public DiskFile open(String name, boolean create) throws IOException {
+        if (lacksDescriptors) {
+            throw new FileSystemException(name, null, "Too many open files");
+        }
         Content content = names.get(name);
         if (content == null) {
             if (!create) {
