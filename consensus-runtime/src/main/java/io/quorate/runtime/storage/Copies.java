@@ -110,7 +110,7 @@ final class Copies {
                 return null;
             }
             ByteBuffer bytes = WalFormat.allocate((int) size);
-            file.read(0, bytes);
+            RereadingDisk.readUnlessDamaged(file, 0, bytes);
             int end = bytes.clear().limit() - Integer.BYTES;
             CRC32C crc = new CRC32C();
             crc.update(bytes.duplicate().limit(end));

@@ -70,8 +70,9 @@ public final class DamagedStorage implements Holdings, AutoCloseable {
      * @throws ConsensusException with {@link ConsensusError.Corrupt} if it cannot know what it has
      *     lost
      */
-    public static DamagedStorage open(Disk disk, StorageContext context, LogFormats formats)
+    public static DamagedStorage open(Disk files, StorageContext context, LogFormats formats)
             throws IOException {
+        Disk disk = new RereadingDisk(files);
         if (!disk.list().contains(Manifest.NAME)) {
             throw refusal(disk, "its manifest is missing");
         }

@@ -5,6 +5,7 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -33,6 +34,10 @@ final class LogSurvey implements AutoCloseable {
     private final RedundantFiles redundancy;
     private final TreeMap<Long, Segment> segments = new TreeMap<>();
     private final TreeMap<Integer, List<Surveyed>> logs = new TreeMap<>();
+
+    /** The segments that cannot be read after their last known batch. That part counts as lost. */
+    private final Set<Long> unreadableRests = new HashSet<>();
+
     private SyncedMark.Mark end = SyncedMark.Mark.NONE;
     private boolean isLastIntact = true;
     private boolean isLastOutlined;
@@ -117,12 +122,18 @@ final class LogSurvey implements AutoCloseable {
             at = end.end();
         }
         boolean goesOn =
-                outlines.ceilingKey(at) != null
-                        || (segment != null
-                                && SegmentRest.of(segment, at, at + WalFormat.SECTOR).header()
-                                        >= 0);
+                outlines.ceilingKey(at) != null || (segment != null && hasBatchAfter(segment, at));
         if (goesOn) {
             throw unknown(number, at, "a batch is lost together with its outline");
+        }
+    }
+
+    private boolean hasBatchAfter(Segment segment, long at) throws IOException {
+        try {
+            return SegmentRest.of(segment, at, at + WalFormat.SECTOR).header() >= 0;
+        } catch (ConsensusException unreadable) {
+            unreadableRests.add(segment.number());
+            return false;
         }
     }
 
@@ -145,7 +156,13 @@ final class LogSurvey implements AutoCloseable {
     }
 
     private boolean takeWithoutOutline(Segment segment, long at) throws IOException {
-        WalBatchReader.Found found = WalBatchReader.read(segment, at);
+        WalBatchReader.Found found;
+        try {
+            found = WalBatchReader.read(segment, at);
+        } catch (ConsensusException unreadable) {
+            unreadableRests.add(segment.number());
+            return false;
+        }
         if (found.isHeader()) {
             // Even a torn batch proves that the one before it was synced.
             checkNext(segment.number(), at, found.number());
@@ -214,7 +231,11 @@ final class LogSurvey implements AutoCloseable {
         long from = Math.max(end.segment(), manifest.firstSegment());
         for (long number = from; number <= Math.max(from, reach); number++) {
             Segment segment = segments.get(number);
-            if (segment == null || segment.isCut() || !segment.isNamed() || !isLastIntact) {
+            if (segment == null
+                    || unreadableRests.contains(number)
+                    || segment.isCut()
+                    || !segment.isNamed()
+                    || !isLastIntact) {
                 throw unknown(
                         number,
                         number == from ? end.end() : 0,

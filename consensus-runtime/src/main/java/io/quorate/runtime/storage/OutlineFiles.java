@@ -23,6 +23,9 @@ final class OutlineFiles {
     private static final Logger LOG = LoggerFactory.getLogger(OutlineFiles.class);
     private static final String PREFIX = "outline-";
 
+    /** An unreadable sector costs the entries in this many bytes. */
+    private static final int PIECE_BYTES = 64 << 10;
+
     private final Disk disk;
     private final TreeSet<Long> unsynced = new TreeSet<>();
     private @Nullable DiskFile file;
@@ -56,7 +59,10 @@ final class OutlineFiles {
                 return new TreeMap<>();
             }
             byte[] bytes = new byte[Math.toIntExact(read.size())];
-            read.read(0, ByteBuffer.wrap(bytes));
+            for (int at = 0; at < bytes.length; at += PIECE_BYTES) {
+                int length = Math.min(PIECE_BYTES, bytes.length - at);
+                RereadingDisk.readUnlessDamaged(read, at, ByteBuffer.wrap(bytes, at, length));
+            }
             return OutlineFormat.read(bytes, incarnation, segment);
         }
     }

@@ -41,8 +41,9 @@ public final class RepairableStorage implements Holdings {
     public static RepairableStorage open(
             StorageContext context, LogFormats formats, Consumer<String> repaired) {
         try {
-            FileDisk disk = FileDisk.in(context.directory());
-            DirectoryLock lock = DirectoryLock.of(disk.directory());
+            FileDisk files = FileDisk.in(context.directory());
+            DirectoryLock lock = DirectoryLock.of(files.directory());
+            Disk disk = new RereadingDisk(files);
             RedundantFiles redundancy = new RedundantFiles(disk, formats, repaired);
             return new RepairableStorage(
                     disk,
@@ -57,12 +58,13 @@ public final class RepairableStorage implements Holdings {
      * The same without threads, as {@link WalStorage#open(Disk, StorageContext, Executor, UUID)}.
      */
     public static RepairableStorage open(
-            Disk disk,
+            Disk files,
             StorageContext context,
             Executor lane,
             UUID opening,
             LogFormats formats,
             Consumer<String> repaired) {
+        Disk disk = new RereadingDisk(files);
         RedundantFiles redundancy = new RedundantFiles(disk, formats, repaired);
         WalLanes lanes = new WalLanes(lane, lane, lane);
         return new RepairableStorage(

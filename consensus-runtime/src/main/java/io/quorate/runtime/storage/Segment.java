@@ -96,7 +96,7 @@ final class Segment implements AutoCloseable {
         DiskFile file = disk.open(name, false);
         try {
             ByteBuffer sector = WalFormat.allocate(WalFormat.SECTOR);
-            file.read(0, sector);
+            RereadingDisk.readUnlessDamaged(file, 0, sector);
             long size = WalFormat.segmentSize(sector.clear(), incarnation, number);
             boolean isNamed = size > 0;
             if (!isNamed) {
@@ -180,9 +180,19 @@ final class Segment implements AutoCloseable {
         file.sync();
     }
 
-    /** Fills {@code target}, with zeros for the bytes that a cut file has lost. */
+    /**
+     * Fills {@code target}, with zeros for the bytes that a cut file has lost.
+     *
+     * @throws ConsensusException with {@link ConsensusError.Corrupt} for unreadable bytes, which
+     *     must not pass for the end of the log
+     */
     void read(long offset, ByteBuffer target) throws IOException {
-        file.read(offset, target);
+        try {
+            file.read(offset, target);
+        } catch (UnreadableException e) {
+            throw new ConsensusException(
+                    new ConsensusError.Corrupt(path, offset, String.valueOf(e.getMessage())), e);
+        }
         while (target.hasRemaining()) {
             target.put((byte) 0);
         }

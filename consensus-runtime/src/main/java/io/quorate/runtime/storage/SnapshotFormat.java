@@ -95,7 +95,7 @@ final class SnapshotFormat {
     /** The header of a snapshot of a group; nothing if it is damaged. */
     static Optional<SnapshotInfo> readHeader(DiskFile file, int group) throws IOException {
         ByteBuffer fixed = WalFormat.allocate(FIXED);
-        if (file.read(0, fixed) < FIXED) {
+        if (RereadingDisk.readUnlessDamaged(file, 0, fixed) < FIXED) {
             return Optional.empty();
         }
         int length = fixed.getInt(36);
@@ -103,7 +103,7 @@ final class SnapshotFormat {
             return Optional.empty();
         }
         ByteBuffer all = WalFormat.allocate(headerSize(length));
-        file.read(0, all);
+        RereadingDisk.readUnlessDamaged(file, 0, all);
         int end = all.capacity() - Integer.BYTES;
         if (all.getInt(end) != checksum(all, end)
                 || all.getLong(0) != MAGIC
@@ -127,7 +127,8 @@ final class SnapshotFormat {
     static Optional<Progress> readProgress(DiskFile file, int headerLength) throws IOException {
         ByteBuffer sector = WalFormat.allocate(WalFormat.SECTOR);
         boolean valid =
-                file.read(headerSize(headerLength), sector) == WalFormat.SECTOR
+                RereadingDisk.readUnlessDamaged(file, headerSize(headerLength), sector)
+                                == WalFormat.SECTOR
                         && WalFormat.isSealed(sector)
                         && sector.getLong(0) == PROGRESS_MAGIC;
         return valid
@@ -146,7 +147,7 @@ final class SnapshotFormat {
         long at = 0;
         while (at < size) {
             piece.clear().limit((int) Math.min(piece.capacity(), size - at));
-            int read = file.read(offset + at, piece);
+            int read = RereadingDisk.readUnlessDamaged(file, offset + at, piece);
             if (read == 0) {
                 break;
             }

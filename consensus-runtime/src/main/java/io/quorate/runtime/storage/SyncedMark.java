@@ -166,7 +166,7 @@ final class SyncedMark implements AutoCloseable {
     private static Copy read(DiskFile file, int copy, ByteBuffer sector, UUID incarnation)
             throws IOException {
         sector.clear();
-        int read = file.read((long) copy * WalFormat.SECTOR, sector);
+        int read = RereadingDisk.readUnlessDamaged(file, (long) copy * WalFormat.SECTOR, sector);
         boolean valid =
                 read == WalFormat.SECTOR
                         && WalFormat.isSealed(sector)

@@ -7,6 +7,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.LogFormat;
 import io.quorate.api.ReplicaLog;
 import io.quorate.api.SnapshotInfo;
+import io.quorate.api.SnapshotStore;
 import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
 import java.io.IOException;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 class DamagedStorageTest {
 
     private static final StorageContext CONTEXT = WalNode.context(16 << 10);
+    private static final int ALWAYS = Integer.MAX_VALUE;
     private static final String SEGMENT = WalFormat.segmentName(1);
     private static final String OUTLINES = "outline-" + WalFormat.hex(1);
     private static final List<Bytes> RECORDS =
@@ -171,12 +173,7 @@ class DamagedStorageTest {
             for (TestDisk.Fate fate : TestDisk.Fate.values()) {
                 TestDisk back = dying.afterCrash(fate, new Random(step));
                 repair(back);
-                List<Bytes> found = new ArrayList<>();
-                open(back)
-                        .storage()
-                        .openLog(0, new WalNode.Log())
-                        .replay((lsn, record) -> found.add(record));
-                assertThat(found).isEqualTo(RECORDS);
+                assertThat(records(back)).isEqualTo(RECORDS);
             }
         }
     }
@@ -201,12 +198,84 @@ class DamagedStorageTest {
     }
 
     @Test
+    void everyUnreadableSectorOfAClosedLogIsRepaired() throws IOException {
+        written().storage().close();
+        for (int sector = 1; sector <= 6; sector++) {
+            TestDisk bad = disk.copy().unreadable(SEGMENT, payloadOf(sector), ALWAYS);
+            assertThatThrownBy(() -> open(bad))
+                    .hasMessageContainingAll("corrupt", SEGMENT, "Input/output error");
+            for (int lsn = 1; lsn <= 3; lsn++) {
+                assertThat(damaged(bad).isIntact(0, lsn)).isEqualTo(lsn != sector);
+            }
+
+            repair(bad);
+            assertThat(records(bad)).isEqualTo(RECORDS);
+        }
+    }
+
+    @Test
+    void anUnreadableBatchIsNotTakenForATornOne() throws IOException {
+        RepairableStorage storage = written();
+        storage.syncOutlines();
+        append(storage.storage(), Bytes.utf8("4:d"));
+        TestDisk bad = afterPowerLoss().unreadable(SEGMENT, payloadOf(4), ALWAYS);
+
+        assertRefused(bad, "later records may be lost");
+        assertThatThrownBy(() -> open(bad)).hasMessageContainingAll("corrupt", SEGMENT);
+    }
+
+    @Test
+    void theScrubTakesOnlyARepeatedReadErrorForDamage() throws IOException {
+        RepairableStorage storage = written();
+        disk.unreadable(SEGMENT, payloadOf(2), 1);
+        assertThat(storage.scrub()).isEqualTo(4L * WalFormat.SECTOR);
+
+        disk.unreadable(SEGMENT, payloadOf(2), 2);
+        assertThatThrownBy(storage::scrub).hasMessageContainingAll("corrupt", SEGMENT);
+    }
+
+    @Test
+    void anUnreadableSnapshotIsDamaged() throws IOException {
+        try (Storage storage = written().storage();
+                SnapshotStore.Draft draft = storage.snapshots(0).create(2, Bytes.EMPTY)) {
+            draft.out().write(7);
+            draft.publish();
+        }
+        String name = new SnapshotFormat.FileName(0, 2).toString();
+        for (int at : List.of(0, disk.bytes(name).length - 1)) {
+            SnapshotStore store = open(disk.copy().unreadable(name, at, ALWAYS)).snapshots(0);
+            assertThat(store.isDamaged()).isTrue();
+            assertThat(store.current().map(SnapshotInfo::position)).contains(2L);
+        }
+    }
+
+    @Test
+    void anUnreadableFileWithACopyCostsNothing() {
+        written().storage().close();
+        for (String name :
+                List.of(Manifest.NAME, "note-0", "copy-of-note-0", SyncedMark.NAME, OUTLINES)) {
+            TestDisk bad = disk.copy().unreadable(name, 0, ALWAYS);
+            assertThat(records(bad)).as(name).isEqualTo(RECORDS);
+            assertThat(bad.bytes("note-0")).isEqualTo(disk.bytes("note-0"));
+        }
+    }
+
+    @Test
     void outlinesKeepTheirBytes() {
         written();
         assertThat(Bytes.wrap(disk.bytes(OUTLINES), 0, 50).toHex())
                 .isEqualTo(
                         "514f4c31af52dae53200000000020000000400000100000000000000"
                                 + "0000000003000000010000000000000002000000313a");
+    }
+
+    private static List<Bytes> records(TestDisk disk) {
+        List<Bytes> found = new ArrayList<>();
+        open(disk)
+                .storage()
+                .openLog(0, new WalNode.Log())
+                .replay((lsn, record) -> found.add(record));
+        return found;
     }
 
     private static void repair(TestDisk disk) throws IOException {

@@ -6,6 +6,7 @@ import java.nio.file.FileSystemException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -34,6 +35,8 @@ final class TestDisk implements Disk {
     private static final class Content {
         byte[] bytes = new byte[0];
         byte[] durable = new byte[0];
+        int badByte = -1;
+        int failingReads;
         final List<UnaryOperator<byte[]>> unsynced = new ArrayList<>();
         final List<int[]> extents = new ArrayList<>();
 
@@ -184,6 +187,14 @@ final class TestDisk implements Disk {
         return replace(name, bytes);
     }
 
+    /** So many reads of this byte fail. */
+    TestDisk unreadable(String name, int at, int times) {
+        Content content = Objects.requireNonNull(names.get(name));
+        content.badByte = at;
+        content.failingReads = times;
+        return this;
+    }
+
     private void enter() throws IOException {
         if (dead || operations == diesAt) {
             dead = true;
@@ -286,7 +297,11 @@ final class TestDisk implements Disk {
         }
 
         @Override
-        public int read(long offset, ByteBuffer target) {
+        public int read(long offset, ByteBuffer target) throws IOException {
+            long bad = content.badByte - offset;
+            if (bad >= 0 && bad < target.remaining() && content.failingReads-- > 0) {
+                throw new IOException("Input/output error");
+            }
             int length =
                     (int) Math.max(0, Math.min(target.remaining(), content.bytes.length - offset));
             if (length > 0) {

@@ -243,6 +243,7 @@ public final class SimDisk implements Disk {
         private final String name;
         private final SimFile file;
         private final int openedIn = generation;
+        private boolean hasFailedRead;
 
         Handle(String name, SimFile file) {
             this.name = name;
@@ -274,7 +275,9 @@ public final class SimDisk implements Disk {
         @Override
         public int read(long offset, ByteBuffer target) throws IOException {
             enter(DiskGuard.Call.READ);
-            if (random.chance(faults.read())) {
+            // A random error is transient; a repeated one would be damage.
+            hasFailedRead = random.chance(faults.read()) && (!hasFailedRead || faults.read() == 1);
+            if (hasFailedRead) {
                 stats.count(Metric.READ_ERRORS);
                 throw failure("read");
             }
