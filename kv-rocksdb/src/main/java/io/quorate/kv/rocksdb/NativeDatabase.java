@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
@@ -38,6 +39,9 @@ final class NativeDatabase {
 
     /** More than the files that describe all families. */
     private static final long FAMILY_ROOM_BYTES = 8L << 20;
+
+    /** Only the message tells a failed read from a failed write or sync. */
+    private static final Pattern FAILED_TABLE_READ = Pattern.compile("While pread .*\\.sst: ");
 
     /** The number of the {@link #system} family. */
     static final int SYSTEM = 0;
@@ -344,7 +348,8 @@ final class NativeDatabase {
         Status status = e.getStatus();
         return status != null
                 && (status.getCode() == Status.Code.Corruption
-                        || String.valueOf(e.getMessage()).contains("No such file"));
+                        || String.valueOf(e.getMessage()).contains("No such file")
+                        || FAILED_TABLE_READ.matcher(String.valueOf(e.getMessage())).find());
     }
 
     /** Ends all waits for room, so that the locks for closing become free. */
