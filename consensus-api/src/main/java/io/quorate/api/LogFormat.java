@@ -37,4 +37,12 @@ public interface LogFormat {
      * @throws IllegalArgumentException if the log begins after the end of the snapshot
      */
     List<Bytes> compact(List<Bytes> outlines, Optional<SnapshotInfo> snapshot);
+
+    /**
+     * The memberships that a log and its snapshot name, decided or not, in any order. A repair asks
+     * their members, and those that the node was started with.
+     */
+    default List<Membership> memberships(List<Bytes> outlines, Optional<SnapshotInfo> snapshot) {
+        return List.of();
+    }
 }

@@ -2,6 +2,7 @@ package io.quorate.paxos.core;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.LogFormat;
+import io.quorate.api.Membership;
 import io.quorate.api.SnapshotInfo;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -9,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The records of Multi-Paxos, for the repair of a log. Slot and ballot name one value. */
 public final class PaxosLogFormat implements LogFormat {
@@ -51,6 +53,20 @@ public final class PaxosLogFormat implements LogFormat {
                             replay.promised, position, Math.max(position, replay.decided)));
         }
         return records;
+    }
+
+    @Override
+    public List<Membership> memberships(List<Bytes> outlines, Optional<SnapshotInfo> snapshot) {
+        Stream<Configuration> logged =
+                outlines.stream()
+                        .flatMap(outline -> Records.items(outline).stream())
+                        .filter(item -> item.value().kind() == Value.Kind.CONFIGURATION)
+                        .map(item -> Configuration.decode(item.slot(), item.value().payload()));
+        return Stream.concat(
+                        snapshot.stream().map(info -> Configurations.fromHeader(info.header())),
+                        logged)
+                .map(Configuration::membership)
+                .toList();
     }
 
     /** The records with the last value of each slot after {@code position}. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Member;
 import io.quorate.api.SnapshotInfo;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +27,20 @@ class PaxosLogFormatTest {
     void aSnapshotThatEndsBeforeTheLogIsRefused() {
         assertThatThrownBy(() -> format.compact(List.of(Records.checkpoint(5, 2, 2)), AT_ONE))
                 .hasMessageContaining("begins after 2");
+    }
+
+    @Test
+    void theSnapshotAndTheOutlinesNameTheMembers() {
+        Configuration first = Configuration.of(0, 0, Member.voters("a:1"), "majority");
+        Configuration grown = Configuration.of(3, 0, Member.voters("a:1", "b:1"), "majority");
+        SnapshotInfo snapshot = new SnapshotInfo(1, new Configurations(first).header(1), 0, 0);
+        Bytes change = format.outline(Records.accepted(List.of(new Item(3, 5, 0, grown.value()))));
+
+        assertThat(
+                        format.memberships(
+                                List.of(Records.promised(5), accepted(2, 5), change),
+                                Optional.of(snapshot)))
+                .containsExactly(first.membership(), grown.membership());
     }
 
     private static Bytes accepted(long slot, long ballot) {

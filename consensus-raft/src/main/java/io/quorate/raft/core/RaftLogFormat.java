@@ -2,11 +2,13 @@ package io.quorate.raft.core;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.LogFormat;
+import io.quorate.api.Membership;
 import io.quorate.api.SnapshotInfo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The records of Raft, for the repair of a log. Index and term name one entry (§5.3). */
@@ -37,6 +39,22 @@ public final class RaftLogFormat implements LogFormat {
         return replay.after(
                 snapshot.map(SnapshotInfo::position).orElse(0L),
                 snapshot.map(info -> SnapshotHeader.decode(info.header()).term()).orElse(0L));
+    }
+
+    @Override
+    public List<Membership> memberships(List<Bytes> outlines, Optional<SnapshotInfo> snapshot) {
+        Stream<Configuration> logged =
+                outlines.stream()
+                        .filter(Records::isEntry)
+                        .map(Entry::decode)
+                        .filter(entry -> entry.kind() == Entry.Kind.CONFIGURATION)
+                        .map(entry -> Configuration.decode(entry.command()));
+        return Stream.concat(
+                        snapshot.stream()
+                                .map(info -> SnapshotHeader.decode(info.header()).configuration()),
+                        logged)
+                .map(Configuration::membership)
+                .toList();
     }
 
     /** The records that count at the end of a log. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Member;
+import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.SnapshotInfo;
 import java.util.List;
@@ -40,6 +41,16 @@ class RaftLogFormatTest {
                                 format.compact(
                                         List.of(VOTE, Records.beginning(2, 1)), snapshot(1, 1)))
                 .hasMessageContaining("begins after 2");
+    }
+
+    @Test
+    void theSnapshotAndTheOutlinesNameTheMembers() {
+        Configuration grown = new Configuration(3, Member.voters("a:1", "b:1"), List.of());
+        Bytes change =
+                format.outline(Records.entry(3, 1, Entry.Kind.CONFIGURATION, grown.encode()));
+
+        assertThat(format.memberships(List.of(VOTE, entry(2, 1), change), snapshot(1, 1)))
+                .containsExactly(new Membership(0, Member.voters("a:1")), grown.membership());
     }
 
     private static Bytes entry(long index, long term) {

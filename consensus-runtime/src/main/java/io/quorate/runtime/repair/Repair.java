@@ -2,6 +2,7 @@ package io.quorate.runtime.repair;
 
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
+import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.runtime.storage.DamagedStorage;
 import java.io.IOException;
@@ -46,26 +47,28 @@ public final class Repair implements AutoCloseable {
      *
      * @param damage the reason why the node did not start
      * @param applied the position of the state machine
+     * @param configured asked as well as the members that the storage names
      * @return completes on the loop lane: with the data that the repair took, for people; with
      *     nothing if further damage calls for another repair; or with the failure of the disk
      * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Corrupt} if no repair
      *     helps
      */
     public CompletionStage<Optional<String>> start(
-            ConsensusError.Corrupt damage, long applied, List<NodeId> peers) {
+            ConsensusError.Corrupt damage, long applied, List<Member> configured) {
+        List<RepairPlan> plans = new ArrayList<>();
         storage.formats()
                 .forEach(
                         (log, format) ->
-                                searches.add(
-                                        new PeerSearch(
-                                                new RepairPlan(
-                                                        storage,
-                                                        log,
-                                                        format,
-                                                        needsSnapshot(log, applied)),
-                                                link,
-                                                peers,
-                                                progress)));
+                                plans.add(
+                                        new RepairPlan(
+                                                storage,
+                                                log,
+                                                format,
+                                                needsSnapshot(log, applied))));
+        List<Member> newestFirst = new ArrayList<>(configured);
+        plans.forEach(plan -> newestFirst.addAll(0, plan.members()));
+        List<NodeId> peers = link.connect(newestFirst);
+        plans.forEach(plan -> searches.add(new PeerSearch(plan, link, peers, progress)));
         Optional<RepairPlan> open = incomplete().map(PeerSearch::plan);
         if (open.isEmpty() && !storage.has(damage)) {
             throw damage.asException();

@@ -3,9 +3,15 @@ package io.quorate.runtime.repair;
 import io.quorate.api.Channel;
 import io.quorate.api.ClusterId;
 import io.quorate.api.Envelope;
+import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Transport;
 import io.quorate.runtime.host.Lanes;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 
@@ -46,6 +52,19 @@ public final class RepairLink {
     /** The most bytes of commands or of a snapshot in one message, unless it has one command. */
     int pieceBytes() {
         return Math.min(PIECE_BYTES, transport.payloadBytesMax() / 2);
+    }
+
+    /** Connects to members, and returns the peers. The first with an id or an address counts. */
+    List<NodeId> connect(List<Member> members) {
+        Map<NodeId, Member> byId = new TreeMap<>();
+        Set<String> addresses = new HashSet<>();
+        for (Member member : members) {
+            if (!byId.containsKey(member.id()) && addresses.add(member.address())) {
+                byId.put(member.id(), member);
+            }
+        }
+        transport.updatePeers(List.copyOf(byId.values()));
+        return byId.keySet().stream().filter(id -> !id.equals(self)).toList();
     }
 
     /** Hands messages to {@code receiver} on the loop lane. */

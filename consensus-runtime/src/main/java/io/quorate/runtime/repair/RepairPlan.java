@@ -2,11 +2,14 @@ package io.quorate.runtime.repair;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.LogFormat;
+import io.quorate.api.Member;
+import io.quorate.api.Membership;
 import io.quorate.api.SnapshotStore;
 import io.quorate.runtime.storage.DamagedStorage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -79,6 +82,14 @@ final class RepairPlan implements DamagedStorage.Replacement {
                                                 !intactLsns.containsKey(id)
                                                         && !fetched.containsKey(id))
                                 .forEach(missing::add));
+    }
+
+    /** The members that the log and the snapshot name, the newest first. */
+    List<Member> members() {
+        return format.memberships(outlines, snapshots().current()).stream()
+                .sorted(Comparator.comparingLong(Membership::version).reversed())
+                .flatMap(membership -> membership.members().stream())
+                .toList();
     }
 
     boolean lacksSnapshot() {

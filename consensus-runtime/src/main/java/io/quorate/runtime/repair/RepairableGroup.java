@@ -5,7 +5,7 @@ import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.LogFormat;
-import io.quorate.api.NodeId;
+import io.quorate.api.Member;
 import io.quorate.api.Settings;
 import io.quorate.api.StorageContext;
 import io.quorate.api.StorageProvider;
@@ -128,7 +128,7 @@ public final class RepairableGroup {
     public Optional<String> repair(
             ConsensusError.Corrupt damage,
             long applied,
-            List<NodeId> peers,
+            List<Member> configured,
             Connector connector,
             Consumer<String> progress) {
         try (DamagedStorage storage = DamagedStorage.open(context, this::formats);
@@ -138,7 +138,7 @@ public final class RepairableGroup {
                                 StoredEngines.read(storage.owner(), storage::note, group).first());
                 Repair repair = new Repair(storage, link(transport), progress)) {
             transport.start();
-            return repair.start(damage, applied, peers).toCompletableFuture().get();
+            return repair.start(damage, applied, configured).toCompletableFuture().get();
         } catch (IOException e) {
             throw failed(e);
         } catch (ExecutionException e) {

@@ -5,7 +5,7 @@ import java.util.Deque;
 import java.util.PriorityQueue;
 
 /** Lanes whose tasks run when a test says so, in a time that a test moves. */
-class ManualLanes implements Lanes {
+public class ManualLanes implements Lanes {
 
     private record Timer(long at, long order, Runnable task) implements Comparable<Timer> {
         @Override
@@ -75,7 +75,7 @@ class ManualLanes implements Lanes {
     }
 
     /** Runs everything until nothing is left but timers. */
-    void runAll() {
+    public void runAll() {
         while (!loop.isEmpty() || !apply.isEmpty() || !background.isEmpty()) {
             runLoop();
             runApply();
@@ -90,7 +90,7 @@ class ManualLanes implements Lanes {
     }
 
     /** Lets time pass, and runs the timers that are due, and all that follows from them. */
-    void pass(long nanos) {
+    public void pass(long nanos) {
         long end = now + nanos;
         while (!timers.isEmpty() && timers.element().at() <= end) {
             Timer next = timers.remove();

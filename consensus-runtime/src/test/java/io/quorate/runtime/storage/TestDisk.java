@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * A disk in memory that can die before any operation, fail it, and come back with any part of what
  * was not synced.
  */
-final class TestDisk implements Disk {
+public final class TestDisk implements Disk {
 
     /** The remains of a write that was not synced. */
     enum Fate {
@@ -80,7 +80,7 @@ final class TestDisk implements Disk {
     }
 
     /** From now on, the n-th change fails, counted from 0, and only that one. */
-    TestDisk failAt(int n) {
+    public TestDisk failAt(int n) {
         operations = 0;
         failsAt = n;
         return this;
@@ -90,7 +90,7 @@ final class TestDisk implements Disk {
         return dead;
     }
 
-    int operations() {
+    public int operations() {
         return operations;
     }
 
@@ -110,7 +110,7 @@ final class TestDisk implements Disk {
     }
 
     /** An independent copy of all files as they can be read now, all of it durable. */
-    TestDisk copy() {
+    public TestDisk copy() {
         TestDisk copy = new TestDisk();
         names.forEach((name, content) -> copy.put(name, content.bytes));
         return copy;
@@ -175,7 +175,7 @@ final class TestDisk implements Disk {
         return this;
     }
 
-    TestDisk without(String name) {
+    public TestDisk without(String name) {
         names.remove(name);
         durableNames.remove(name);
         return this;

@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /** A storage whose lane runs when the test says so, and logs whose listeners take notes. */
-final class WalNode {
+public final class WalNode {
 
     static final UUID INCARNATION = new UUID(0x0123456789abcdefL, 0x0fedcba987654321L);
 
@@ -33,7 +33,7 @@ final class WalNode {
     }
 
     /** An open log, and the reports to its listener. */
-    static final class Log implements LogListener {
+    public static final class Log implements LogListener {
         final List<Long> durable = new ArrayList<>();
         final List<ConsensusError> failures = new ArrayList<>();
 

@@ -3,8 +3,6 @@ package io.quorate.server.repair;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
-import io.quorate.api.Member;
-import io.quorate.api.NodeId;
 import io.quorate.api.Providers;
 import io.quorate.api.Settings;
 import io.quorate.api.StorageContext;
@@ -22,7 +20,6 @@ import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.Part;
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -127,13 +124,8 @@ public final class NodeRepair {
     }
 
     private void repairLog(ConsensusError.Corrupt damage, long applied) {
-        List<NodeId> peers =
-                config.members().stream()
-                        .map(Member::id)
-                        .filter(id -> !id.equals(config.self()))
-                        .toList();
         try {
-            files().repair(damage, applied, peers, parts, report::progress)
+            files().repair(damage, applied, config.members(), parts, report::progress)
                     .ifPresent(
                             took ->
                                     report.repaired(

@@ -4,7 +4,6 @@ import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.Member;
-import io.quorate.api.NodeId;
 import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
 import io.quorate.runtime.repair.Repair;
@@ -87,17 +86,14 @@ final class SimRepair implements Upkeep.Owner {
         cluster.view().set(node.id(), Optional.empty());
         cluster.decay().repairs(life);
         List<Member> members = cluster.members().members();
-        List<NodeId> peers =
-                members.stream().map(Member::id).filter(id -> !id.equals(node.id())).toList();
         try {
             DamagedStorage damaged =
                     DamagedStorage.open(
                             node.disk(), cluster.storageContext(node), cluster::formats);
             holdings = damaged;
             repair = new Repair(damaged, link, node::say);
-            transport.updatePeers(members);
             transport.start();
-            repair.start(damage, node.durable().position(), peers)
+            repair.start(damage, node.durable().position(), members)
                     .whenComplete(
                             (took, failure) -> world.timeline.after(1, () -> ended(took, failure)));
         } catch (IOException e) {

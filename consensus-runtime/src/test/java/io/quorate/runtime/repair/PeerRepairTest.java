@@ -1,0 +1,47 @@
+package io.quorate.runtime.repair;
+
+import static io.quorate.runtime.repair.RepairRig.PEER;
+import static io.quorate.runtime.repair.RepairRig.SELF;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Member;
+import io.quorate.api.Membership;
+import io.quorate.api.NodeId;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+/** A damaged node and its peers. */
+class PeerRepairTest {
+
+    private static final RepairMessage THE_COMMAND =
+            found(Map.of(new CommandId(1, 1), RepairRig.COMMAND));
+
+    private final RepairRig rig = new RepairRig();
+
+    @Test
+    void membersThatOnlyTheLogNamesAreAskedAtTheirNewestAddress() throws IOException {
+        rig.logged =
+                List.of(
+                        new Membership(4, List.of(SELF, Member.voter(PEER.id(), "old"))),
+                        new Membership(9, List.of(SELF, PEER)));
+        Member replaced = Member.voter(NodeId.of(3), PEER.address());
+        Member configured = Member.voter(NodeId.of(4), "four");
+
+        CompletableFuture<Optional<String>> outcome = rig.repair(SELF, replaced, configured);
+        rig.deliver(THE_COMMAND);
+
+        assertThat(rig.peers).containsExactly(SELF, PEER, configured);
+        assertThat(outcome).isCompletedWithValue(Optional.of("1 command from peers"));
+        assertThat(rig.open().record(0, 1)).contains(Bytes.utf8(":command"));
+    }
+
+    private static RepairMessage found(Map<CommandId, Bytes> commands) {
+        return new RepairMessage.Found(0, 0, 0, Optional.empty(), new TreeMap<>(commands));
+    }
+}
