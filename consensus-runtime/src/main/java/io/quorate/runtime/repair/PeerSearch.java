@@ -23,12 +23,28 @@ final class PeerSearch {
     /** The time for a silent peer to deliver commands, which cost less than a snapshot. */
     private static final long PATIENCE_NANOS = 3_000_000_000L;
 
-    /** The search in the log of one peer. It begins again when it has reached the end. */
+    private static final long REST_NANOS_MAX = 120_000_000_000L;
+
+    /**
+     * The search in the log of one peer. At the end it rests, longer each time, and begins again.
+     * Meanwhile it asks only for a snapshot, which costs the peer no read.
+     */
     private static final class Cursor {
         private long lsn;
         private long dueNanos;
         private long pauseNanos = REPEAT_NANOS;
         private boolean hasEnded;
+        private boolean isResting;
+        private long endNanos;
+        private long restNanos;
+
+        void rest(long now) {
+            if (!isResting) {
+                isResting = true;
+                endNanos = now;
+                restNanos = Math.min(Math.max(REPEAT_NANOS, 2 * restNanos), REST_NANOS_MAX);
+            }
+        }
     }
 
     private final RepairPlan plan;
@@ -86,6 +102,7 @@ final class PeerSearch {
             fetchedSnapshot = running.toString();
             fetch = null;
             plan.renew();
+            endRests();
         }
     }
 
@@ -93,13 +110,14 @@ final class PeerSearch {
         long now = link.lanes().nanoTime();
         if (now - cursor.dueNanos >= 0) {
             cursor.dueNanos = now + REPEAT_NANOS;
+            cursor.isResting &= cursor.lsn == 0 && now - cursor.endNanos < cursor.restNanos;
             link.send(
                     peer,
                     new RepairMessage.Search(
                             plan.log(),
                             cursor.lsn,
                             wantsSnapshot() ? plan.snapshotMin() : 0,
-                            plan.missingRuns()));
+                            cursor.isResting ? List.of() : plan.missingRuns()));
         }
     }
 
@@ -137,6 +155,7 @@ final class PeerSearch {
         for (Map.Entry<CommandId, Bytes> command : found.commands().entrySet()) {
             if (plan.take(command.getKey(), command.getValue())) {
                 gainNanos = now;
+                endRests();
             }
         }
         cursor.lsn = found.nextLsn();
@@ -144,9 +163,15 @@ final class PeerSearch {
         if (cursor.lsn == 0) {
             gainNanos = cursor.hasEnded ? gainNanos : now;
             cursor.hasEnded = true;
+            cursor.rest(now);
             cursor.dueNanos += cursor.pauseNanos;
             cursor.pauseNanos = Math.min(2 * cursor.pauseNanos, PATIENCE_NANOS);
         }
+    }
+
+    /** A search names only the first missing commands, so a gain may bring up others. */
+    private void endRests() {
+        cursors.values().forEach(cursor -> cursor.restNanos = 0);
     }
 
     private void begin(NodeId from, SnapshotInfo offer) throws IOException {

@@ -9,6 +9,7 @@ import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +40,29 @@ class PeerRepairTest {
         assertThat(rig.peers).containsExactly(SELF, PEER, configured);
         assertThat(outcome).isCompletedWithValue(Optional.of("1 command from peers"));
         assertThat(rig.open().record(0, 1)).contains(Bytes.utf8(":command"));
+    }
+
+    @Test
+    void aStuckRepairRarelyHasALogSearchedButKeepsAskingForASnapshot() throws IOException {
+        rig.repair(SELF, PEER);
+        answerInVain(300);
+
+        List<RepairMessage.Search> searches = answerInVain(600);
+
+        assertThat(searches).hasSize(200).allMatch(search -> search.snapshotMin() == 1);
+        assertThat(searches).filteredOn(search -> !search.runs().isEmpty()).hasSize(5);
+    }
+
+    private List<RepairMessage.Search> answerInVain(int seconds) {
+        List<RepairMessage.Search> searches = new ArrayList<>();
+        for (int tick = 0; tick < 10 * seconds; tick++) {
+            rig.lanes.pass(100_000_000);
+            if (!rig.sent.isEmpty()) {
+                searches.add((RepairMessage.Search) rig.sent.remove(0));
+                rig.deliver(found(Map.of()));
+            }
+        }
+        return searches;
     }
 
     private static RepairMessage found(Map<CommandId, Bytes> commands) {
