@@ -44,6 +44,12 @@ public final class Upkeep implements AutoCloseable {
         /** Proposes a command that changes nothing. */
         void proposeBlank();
 
+        /**
+         * The log is damaged. From now on the node must answer no client and no peer, while its
+         * engine takes a last snapshot.
+         */
+        void withdraw(ConsensusError why);
+
         /** Damage was repaired while the node ran. */
         void repaired(String what);
 
@@ -167,14 +173,33 @@ public final class Upkeep implements AutoCloseable {
             LOG.warn("the scrub has found damage: {}", e.getMessage());
             hasFoundDamage = true;
             link.lanes().loopAfter(LAST_SNAPSHOT_NANOS, () -> stop(e.error()));
-            // With a snapshot, the repair needs no peer for the commands that were applied.
-            engine.snapshot().whenComplete((position, failure) -> owner.stop(e.error()));
+            owner.withdraw(e.error());
+            stopAfterSnapshot(e.error(), -1);
         } catch (DiskFullException | FileSystemException | ClosedChannelException e) {
             LOG.warn("the scrub skips a file: {}", e.toString());
         } catch (IOException e) {
             // It may be a failed sync, which the next step must not repeat.
             stop(new ConsensusError.StorageFailed("the disk has failed during the scrub: " + e));
         }
+    }
+
+    /**
+     * With a snapshot, the repair needs no peer for the commands that were applied. One that was
+     * already being written, or that commands under way have passed, is not enough.
+     */
+    private void stopAfterSnapshot(ConsensusError why, long before) {
+        engine.snapshot()
+                .whenComplete(
+                        (position, failure) ->
+                                link.lanes()
+                                        .loop(
+                                                () -> {
+                                                    if (failure == null && position > before) {
+                                                        stopAfterSnapshot(why, position);
+                                                    } else {
+                                                        stop(why);
+                                                    }
+                                                }));
     }
 
     private void stop(ConsensusError why) {

@@ -7,6 +7,7 @@ import io.quorate.kv.KvDatabase;
 import io.quorate.kv.KvStore;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.server.config.NodeConfig;
+import io.quorate.server.kv.ReplicatedDatabase;
 import io.quorate.server.repair.NodeRepair;
 import java.util.function.Consumer;
 
@@ -31,7 +32,18 @@ final class NodeBeans {
                         parts.getBean(Transport.class),
                         parts.getBean(KvStore.class),
                         parts.getBean(KvDatabase.class),
+                        () -> withdraw(parts),
                         stop);
+    }
+
+    private static void withdraw(ApplicationContext parts) {
+        if (parts.getBean(KvDatabase.class) instanceof ReplicatedDatabase replicated) {
+            // With this error, clients try another node.
+            replicated.refuse(new ConsensusError.Closed());
+        }
+        Handover.from(
+                parts.getBean(NodeConfig.class).self(), parts.getBean(SwitchableEngine.class));
+        parts.getBean(Transport.class).close();
     }
 
     /** The exception that a part threw, without those of the container around it. */

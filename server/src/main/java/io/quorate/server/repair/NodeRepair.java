@@ -20,6 +20,7 @@ import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.Part;
 import java.io.IOException;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -56,8 +57,10 @@ public final class NodeRepair {
     private final Parts parts;
     private final RepairReport report;
     private final DamagedStore damagedStore;
+    private final DamageMark mark;
     private @Nullable RepairableGroup files;
     private volatile @Nullable Upkeep upkeep;
+    private volatile @Nullable ConsensusEngine watched;
 
     public NodeRepair(NodeConfig config, int group, Parts parts) {
         this.config = config;
@@ -65,6 +68,7 @@ public final class NodeRepair {
         this.parts = parts;
         this.report = new RepairReport(config.self());
         this.damagedStore = new DamagedStore(config.dataDirectory());
+        this.mark = new DamageMark(config.dataDirectory());
     }
 
     /** Whether a node with this config repairs its files when it starts. */
@@ -174,6 +178,7 @@ public final class NodeRepair {
     /**
      * Begins to scrub and to help peers, once the engine has started.
      *
+     * @param withdraw cuts the node off from its clients and peers
      * @param stop stops the node
      */
     public void watch(
@@ -181,25 +186,44 @@ public final class NodeRepair {
             Transport transport,
             KvStore store,
             KvDatabase database,
+            Runnable withdraw,
             Consumer<ConsensusError> stop) {
         if (!isOn(config)) {
             return;
         }
+        finishRepair();
+        watched = engine;
+        upkeep =
+                files().startUpkeep(
+                                engine,
+                                transport,
+                                new Running(store, database, report, mark, withdraw, stop));
+    }
+
+    private void finishRepair() {
         try {
             if (damagedStore.delete()) {
                 report.repaired(
                         "the store was damaged, and is built again from the snapshot and the log");
             }
+            mark.take()
+                    .filter(file -> report.isEmpty())
+                    .ifPresent(
+                            file ->
+                                    report.repaired(
+                                            file
+                                                    + " was damaged or missing, and all files in use are intact again"));
         } catch (IOException e) {
-            LOG.warn("node {} cannot delete its damaged store", config.self(), e);
+            LOG.warn("node {} cannot clean up after its repair", config.self(), e);
         }
-        upkeep = files().startUpkeep(engine, transport, new Running(store, database, report, stop));
     }
 
     private record Running(
             KvStore store,
             KvDatabase database,
             RepairReport report,
+            DamageMark mark,
+            Runnable onWithdraw,
             Consumer<ConsensusError> onStop)
             implements Upkeep.Owner {
 
@@ -214,12 +238,19 @@ public final class NodeRepair {
         }
 
         @Override
+        public void withdraw(ConsensusError why) {
+            onWithdraw.run();
+            mark.set(why);
+        }
+
+        @Override
         public void repaired(String what) {
             report.repaired(what);
         }
 
         @Override
         public void stop(ConsensusError why) {
+            mark.set(why);
             onStop.accept(why);
         }
     }
@@ -237,6 +268,7 @@ public final class NodeRepair {
         upkeep = null;
         if (running != null) {
             running.close();
+            Objects.requireNonNull(watched).status().failure().ifPresent(mark::set);
         }
     }
 }

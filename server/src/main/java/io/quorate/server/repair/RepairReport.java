@@ -37,6 +37,10 @@ final class RepairReport {
         events.accept(what);
     }
 
+    synchronized boolean isEmpty() {
+        return repairs == 0;
+    }
+
     /** Hands all repairs to {@code listener}, the earlier ones too. */
     synchronized void tell(Consumer<String> listener) {
         untold.forEach(listener);

@@ -7,11 +7,14 @@ import io.quorate.api.Bytes;
 import io.quorate.api.ReadMode;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientConfig;
+import io.quorate.kv.client.KvClientException;
+import io.quorate.kv.v1.StatusReply;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -68,22 +71,36 @@ class RepairTest {
             NodeStop stop = nodes.node(1).stopped().toCompletableFuture().get(1, TimeUnit.MINUTES);
 
             assertThat(stop.message()).contains(SEGMENT);
+            KvClientConfig impatient =
+                    new KvClientConfig(List.of(nodes.address(1)), Duration.ofMillis(300), false);
+            try (KvClient client = KvClient.create(impatient)) {
+                assertThatThrownBy(
+                                () ->
+                                        client.put("default", Bytes.utf8("key 0"), Bytes.EMPTY)
+                                                .join())
+                        .hasCauseInstanceOf(KvClientException.class);
+            }
             nodes.stop(1);
             assertHasAllKeys(nodes.start(1));
         }
     }
 
     @Test
-    void theScrubFindsADamagedTableOfTheStore() throws Exception {
+    void damageThatTheScrubFindsInTheStoreIsReportedEvenIfTheNextStartFindsNone() throws Exception {
         try (TestNodes nodes = filled(1, "paxos")) {
             nodes.stop(1);
             Node node = nodes.start(1);
-            flip(file(1, ".sst"), Bytes.EMPTY);
+            Path table = file(1, ".sst");
+            flip(table, Bytes.EMPTY);
 
             assertThat(node.stopped().toCompletableFuture().get(1, TimeUnit.MINUTES).message())
                     .contains(".sst");
             nodes.stop(1);
+            flip(table, Bytes.EMPTY);
+
             assertHasAllKeys(nodes.start(1));
+            assertRepairedOnce(nodes.node(1), table.getFileName().toString());
+            assertThat(directory.resolve("data/node-1/damage-found")).doesNotExist();
         }
     }
 
@@ -154,6 +171,14 @@ class RepairTest {
                                         .join())
                         .contains(value(key));
             }
+        }
+    }
+
+    private static void assertRepairedOnce(Node node, String file) {
+        try (KvClient client = client(node)) {
+            StatusReply status = client.status(false).join();
+            assertThat(status.getCountersMap()).containsEntry("repairs", 1L);
+            assertThat(status.getExplanation()).containsSubsequence("last repair: ", file);
         }
     }
 

@@ -142,6 +142,11 @@ final class SimRepair implements Upkeep.Owner {
     }
 
     @Override
+    public void withdraw(ConsensusError why) {
+        transport.close();
+    }
+
+    @Override
     public void repaired(String what) {
         node.say(what);
         world.stats.count(Metric.REPAIRS_FROM_OWN_FILES);
