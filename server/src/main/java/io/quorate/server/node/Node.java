@@ -194,7 +194,7 @@ public final class Node implements AutoCloseable {
         context.getBean(HistoryRelease.class).start();
         programs().startTicks();
         if (observer != null) {
-            repair.tell(observer::repaired);
+            repair.handOverTo(observer::repaired);
             observer.show(
                     config.httpAddress(),
                     config.clients().tls().filter(tls -> config.httpTls()),

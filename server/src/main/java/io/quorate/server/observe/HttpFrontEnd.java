@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Listens for HTTP, and hands requests to the {@link Pages}. */
+/** Listens for HTTP, and hands requests to a {@link Responder}. */
 final class HttpFrontEnd implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(HttpFrontEnd.class);
@@ -47,7 +47,7 @@ final class HttpFrontEnd implements AutoCloseable {
     private final HttpServer server;
     private final ThreadPoolExecutor threads;
     private final String host;
-    private final Pages pages;
+    private final Responder pages;
 
     /**
      * Starts to listen.
@@ -55,7 +55,7 @@ final class HttpFrontEnd implements AutoCloseable {
      * @param tls absent for none
      * @throws IllegalStateException if the node cannot listen at the address
      */
-    HttpFrontEnd(String address, Optional<KvTls> tls, Pages pages) {
+    HttpFrontEnd(String address, Optional<KvTls> tls, Responder pages) {
         HostPort listen = HostPort.findLenient(address).orElseThrow();
         this.host = listen.host();
         this.pages = pages;
@@ -162,6 +162,11 @@ final class HttpFrontEnd implements AutoCloseable {
     public void close() {
         server.stop(0);
         threads.shutdownNow();
+    }
+
+    /** Answers requests. */
+    interface Responder {
+        Reply answer(Request request);
     }
 
     /**

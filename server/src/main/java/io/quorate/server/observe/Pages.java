@@ -27,7 +27,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** All pages of a node, by path. */
-final class Pages {
+final class Pages implements HttpFrontEnd.Responder {
 
     private static final int READY_SECONDS_MAX = 2;
 
@@ -95,7 +95,8 @@ final class Pages {
     }
 
     /** Answers a request; may take {@value #READY_SECONDS_MAX} s. */
-    Reply answer(Request request) {
+    @Override
+    public Reply answer(Request request) {
         Page page = byPath.get(request.path());
         if (page == null) {
             return Reply.text(404, "there are: " + String.join(" ", byPath.keySet()));

@@ -19,6 +19,7 @@ import io.quorate.runtime.repair.Upkeep;
 import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.Part;
+import io.quorate.server.observe.RepairProbes;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.Optional;
@@ -58,6 +59,7 @@ public final class NodeRepair {
     private final RepairReport report;
     private final DamagedStore damagedStore;
     private final DamageMark mark;
+    private final RepairProbes probes;
     private @Nullable RepairableGroup files;
     private volatile @Nullable Upkeep upkeep;
     private volatile @Nullable ConsensusEngine watched;
@@ -69,6 +71,7 @@ public final class NodeRepair {
         this.report = new RepairReport(config.self());
         this.damagedStore = new DamagedStore(config.dataDirectory());
         this.mark = new DamageMark(config.dataDirectory());
+        this.probes = new RepairProbes(config);
     }
 
     /** Whether a node with this config repairs its files when it starts. */
@@ -85,16 +88,28 @@ public final class NodeRepair {
      * Starts the node, after as many repairs as it takes. Blocks while a repair waits for peers.
      */
     public <T> T start(Supplier<T> node) {
+        if (mark.isSet() && isOn(config)) {
+            probes.start();
+        }
+        try {
+            return withRepairs(node, this::repair);
+        } finally {
+            probes.stop();
+        }
+    }
+
+    private <T> T withRepairs(Supplier<T> action, Consumer<ConsensusError.Corrupt> repair) {
         for (int attempt = 1; ; attempt++) {
             try {
-                return node.get();
+                return action.get();
             } catch (ConsensusException e) {
                 if (!(e.error() instanceof ConsensusError.Corrupt damage)
                         || !isOn(config)
                         || attempt == ATTEMPTS_MAX) {
                     throw e;
                 }
-                repair(damage);
+                probes.start();
+                repair.accept(damage);
             }
         }
     }
@@ -170,8 +185,9 @@ public final class NodeRepair {
                         group);
     }
 
-    /** Hands a sentence about each repair to {@code listener}. */
-    public void tell(Consumer<String> listener) {
+    /** Frees the HTTP address for the node's pages, and tells {@code listener} of each repair. */
+    public void handOverTo(Consumer<String> listener) {
+        probes.stop();
         report.tell(listener);
     }
 

@@ -9,8 +9,11 @@ import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.client.KvClientException;
 import io.quorate.kv.v1.StatusReply;
+import io.quorate.server.config.NodeConfig;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.net.HttpURLConnection;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +22,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,19 +47,19 @@ class RepairTest {
             flip(file(2, ".sst"), Bytes.EMPTY);
             Files.delete(file(3, "/note-0"));
 
+            String http = "localhost:" + TestNodes.freePort();
+            CompletableFuture<Node> waiting = starting(nodes.config(1, "http.listen=" + http));
+            TestNodes.await(() -> probe(http, "live") == 200);
+            assertThat(probe(http, "ready")).isEqualTo(503);
+            assertThat(waiting).isNotDone();
+
             List<CompletableFuture<Node>> starts =
-                    IntStream.rangeClosed(1, 3)
-                            .mapToObj(nodes::config)
-                            .map(
-                                    config ->
-                                            CompletableFuture.supplyAsync(
-                                                    () -> Node.start(config),
-                                                    task -> new Thread(task).start()))
-                            .toList();
+                    List.of(waiting, starting(nodes.config(2)), starting(nodes.config(3)));
             try (Node one = starts.get(0).get(1, TimeUnit.MINUTES);
                     Node two = starts.get(1).get(1, TimeUnit.MINUTES);
                     Node three = starts.get(2).get(1, TimeUnit.MINUTES)) {
                 List.of(one, two, three).forEach(RepairTest::assertHasAllKeys);
+                TestNodes.await(() -> probe(http, "ready") == 200);
                 List.of(one, two, three).forEach(Node::kill);
             }
         }
@@ -149,6 +151,28 @@ class RepairTest {
             assertHasAllKeys(nodes.node(id));
         }
         return nodes;
+    }
+
+    private static CompletableFuture<Node> starting(NodeConfig config) {
+        return CompletableFuture.supplyAsync(
+                () -> Node.start(config), task -> new Thread(task).start());
+    }
+
+    /** The HTTP status; 0 without an answer. */
+    private static int probe(String address, String name) {
+        try {
+            HttpURLConnection connection =
+                    (HttpURLConnection)
+                            URI.create("http://" + address + "/health/" + name)
+                                    .toURL()
+                                    .openConnection();
+            connection.setReadTimeout(10_000);
+            int status = connection.getResponseCode();
+            connection.disconnect();
+            return status;
+        } catch (IOException e) {
+            return 0;
+        }
     }
 
     private static KvClient client(Node node) {

@@ -1,0 +1,51 @@
+package io.quorate.server.observe;
+
+import io.quorate.server.config.NodeConfig;
+import io.quorate.server.observe.HttpFrontEnd.Reply;
+import io.quorate.server.observe.HttpFrontEnd.Request;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Answers at the HTTP address of a node during its repair: it is live, and not ready. */
+public final class RepairProbes {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RepairProbes.class);
+
+    private final NodeConfig config;
+    private @Nullable HttpFrontEnd http;
+
+    public RepairProbes(NodeConfig config) {
+        this.config = config;
+    }
+
+    /** Listens, unless it does already. A repair does not wait for the address. */
+    public void start() {
+        if (http != null || config.httpAddress().isEmpty()) {
+            return;
+        }
+        try {
+            http =
+                    new HttpFrontEnd(
+                            config.httpAddress(),
+                            config.clients().tls().filter(tls -> config.httpTls()),
+                            RepairProbes::answer);
+        } catch (IllegalStateException e) {
+            LOG.warn("node {} answers no probes: {}", config.self(), e.getMessage());
+        }
+    }
+
+    private static Reply answer(Request request) {
+        return request.path().equals("/health/live")
+                ? Reply.text(200, "alive")
+                : Reply.text(503, "not ready: the node repairs its files");
+    }
+
+    /** Frees the address. */
+    public void stop() {
+        if (http != null) {
+            http.close();
+            http = null;
+        }
+    }
+}
