@@ -1,6 +1,5 @@
 package io.quorate.cli;
 
-import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.NodeId;
 import io.quorate.api.Providers;
@@ -18,12 +17,11 @@ import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.LogConfig;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.NodeFolder;
-import io.quorate.server.digest.Rebuild;
 import io.quorate.server.log.Logging;
 import io.quorate.server.node.Cure;
 import io.quorate.server.node.Node;
+import io.quorate.server.node.NodeRebuild;
 import io.quorate.server.node.NodeStop;
-import io.quorate.server.repair.NodeRepair;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -83,15 +81,9 @@ final class ServeCommand implements Callable<Integer> {
             if (new NodeStop(e.error()).restartHelps()) {
                 throw new ConsensusException(cure.addedTo(e.error()), e);
             }
-            boolean mayRepair =
-                    rebuild
-                            && e.error() instanceof ConsensusError.Corrupt
-                            && NodeRepair.isOn(config);
-            String first =
-                    mayRepair ? "; but first start it without --rebuild, which may repair it" : "";
             spec.commandLine()
                     .getErr()
-                    .println("quorate: " + TypedName.in(cure.message(e.error())) + first);
+                    .println("quorate: " + TypedName.in(cure.message(e.error())));
             return ExitCode.NEEDS_CARE;
         }
     }
@@ -107,7 +99,7 @@ final class ServeCommand implements Callable<Integer> {
                     "node "
                             + config.self()
                             + " continues from another replica's state at position "
-                            + Rebuild.prepare(config));
+                            + NodeRebuild.prepare(config));
         }
         ListenAddresses.await(
                 config, ListenAddresses.PATIENCE, spec.commandLine().getErr()::println);

@@ -39,6 +39,7 @@ final class Lender {
     private final RepairLink link;
     private final Map<NodeId, Loan> loans = new TreeMap<>();
     private final Map<NodeId, Answer> answers = new TreeMap<>();
+    private boolean withholdsSnapshots;
 
     Lender(Holdings holdings, RepairLink link) {
         this.holdings = holdings;
@@ -63,9 +64,14 @@ final class Lender {
         }
     }
 
+    /** Lends only commands from now on. */
+    void withholdSnapshots() {
+        withholdsSnapshots = true;
+    }
+
     Optional<SnapshotInfo> snapshot(int log) {
         SnapshotStore store = holdings.snapshots(log);
-        return store.isDamaged() ? Optional.empty() : store.current();
+        return withholdsSnapshots || store.isDamaged() ? Optional.empty() : store.current();
     }
 
     /** A peer repeats its request while a slow disk is searched; that must not slow it further. */

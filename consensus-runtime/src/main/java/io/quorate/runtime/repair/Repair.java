@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -46,7 +47,8 @@ public final class Repair implements AutoCloseable {
      * Begins the repair.
      *
      * @param damage the reason why the node did not start
-     * @param applied the position of the state machine
+     * @param applied the position of the state machine; empty if its state is being replaced. That
+     *     state may be wrong, so no peer gets a snapshot of it
      * @param configured asked as well as the members that the storage names
      * @return completes on the loop lane: with the data that the repair took, for people; with
      *     nothing if further damage calls for another repair; or with the failure of the disk
@@ -54,7 +56,10 @@ public final class Repair implements AutoCloseable {
      *     helps
      */
     public CompletionStage<Optional<String>> start(
-            ConsensusError.Corrupt damage, long applied, List<Member> configured) {
+            ConsensusError.Corrupt damage, OptionalLong applied, List<Member> configured) {
+        if (applied.isEmpty()) {
+            lender.withholdSnapshots();
+        }
         List<RepairPlan> plans = new ArrayList<>();
         storage.formats()
                 .forEach(
@@ -64,7 +69,7 @@ public final class Repair implements AutoCloseable {
                                                 storage,
                                                 log,
                                                 format,
-                                                needsSnapshot(log, applied))));
+                                                needsSnapshot(log, applied.orElse(0)))));
         List<Member> newestFirst = new ArrayList<>(configured);
         plans.forEach(plan -> newestFirst.addAll(0, plan.members()));
         List<NodeId> peers = link.connect(newestFirst);

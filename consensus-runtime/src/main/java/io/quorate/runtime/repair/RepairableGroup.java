@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
@@ -110,6 +111,24 @@ public final class RepairableGroup {
         }
     }
 
+    /**
+     * Opens and closes the storage.
+     *
+     * @throws ConsensusException with {@link ConsensusError.Corrupt} if a log or a snapshot is
+     *     damaged
+     */
+    public void check(Consumer<String> repaired) {
+        try (StoredGroup stored = open(repaired)) {
+            for (int log : stored.enginesByLog().keySet()) {
+                if (stored.storage().snapshots(log).isDamaged()) {
+                    throw new ConsensusError.Corrupt(
+                                    "the snapshot in " + context.directory(), 0, "it is damaged")
+                            .asException();
+                }
+            }
+        }
+    }
+
     private RepairLink link(Transport transport) {
         return new RepairLink(
                 context.cluster(),
@@ -127,7 +146,7 @@ public final class RepairableGroup {
      */
     public Optional<String> repair(
             ConsensusError.Corrupt damage,
-            long applied,
+            OptionalLong applied,
             List<Member> configured,
             Connector connector,
             Consumer<String> progress) {

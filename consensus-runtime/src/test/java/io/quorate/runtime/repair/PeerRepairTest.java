@@ -8,14 +8,19 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
+import io.quorate.api.SnapshotStore;
+import io.quorate.api.Storage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A damaged node and its peers. */
 class PeerRepairTest {
@@ -51,6 +56,23 @@ class PeerRepairTest {
 
         assertThat(searches).hasSize(200).allMatch(search -> search.snapshotMin() == 1);
         assertThat(searches).filteredOn(search -> !search.runs().isEmpty()).hasSize(5);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSnapshotIsLentUnlessItsStateIsBeingReplaced(boolean isReplaced) throws IOException {
+        try (Storage storage = rig.open().storage();
+                SnapshotStore.Draft draft = storage.snapshots(0).create(1, Bytes.EMPTY)) {
+            draft.out().write('s');
+            draft.publish();
+        }
+        rig.applied = isReplaced ? OptionalLong.empty() : OptionalLong.of(1);
+        rig.repair(SELF, PEER);
+
+        rig.deliver(new RepairMessage.Fetch(0, 1, 0));
+
+        assertThat(rig.sent)
+                .endsWith(new RepairMessage.Piece(0, 1, 0, Bytes.utf8(isReplaced ? "" : "s")));
     }
 
     private List<RepairMessage.Search> answerInVain(int seconds) {

@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -60,6 +61,7 @@ final class RepairRig implements Transport {
     List<Membership> logged = List.of();
 
     List<Member> peers = List.of();
+    OptionalLong applied = OptionalLong.of(0);
 
     private final LogFormats formats = (owner, notes) -> new TreeMap<>(Map.of(0, new OneCommand()));
     private EnvelopeListener listener = (channel, envelope) -> {};
@@ -88,7 +90,8 @@ final class RepairRig implements Transport {
                         link(),
                         what -> {});
         ConsensusError.Corrupt damage = new ConsensusError.Corrupt("disk/" + SEGMENT, 0, "lost");
-        CompletionStage<Optional<String>> outcome = repair.start(damage, 0, List.of(configured));
+        CompletionStage<Optional<String>> outcome =
+                repair.start(damage, applied, List.of(configured));
         lanes.runAll();
         return outcome.toCompletableFuture();
     }

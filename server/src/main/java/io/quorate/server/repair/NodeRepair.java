@@ -19,10 +19,13 @@ import io.quorate.runtime.repair.Upkeep;
 import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.Part;
+import io.quorate.server.digest.Rebuild;
 import io.quorate.server.observe.RepairProbes;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -98,6 +101,34 @@ public final class NodeRepair {
         }
     }
 
+    /**
+     * As {@link Rebuild#prepare}, after a repair of the log and the snapshot. In this order, the
+     * fetched state is no older than a fetched snapshot.
+     */
+    public long rebuild() {
+        try {
+            if (isOn(config)
+                    && Files.isDirectory(
+                            config.dataDirectory().resolve(NodeConfig.CONSENSUS_FOLDER))) {
+                withRepairs(this::checkedFiles, this::repairBeforeRebuild);
+            }
+            return Rebuild.prepare(config);
+        } finally {
+            probes.stop();
+        }
+    }
+
+    private RepairableGroup checkedFiles() {
+        files().check(report::repaired);
+        return files();
+    }
+
+    private void repairBeforeRebuild(ConsensusError.Corrupt damage) {
+        report.progress("has found: " + damage.message());
+        repairLog(damage, OptionalLong.empty());
+        mark.set(damage);
+    }
+
     private <T> T withRepairs(Supplier<T> action, Consumer<ConsensusError.Corrupt> repair) {
         for (int attempt = 1; ; attempt++) {
             try {
@@ -139,10 +170,11 @@ public final class NodeRepair {
             repair(further);
             return;
         }
-        repairLog(damage, applied);
+        boolean isRebuilt = new Rebuild(config.dataDirectory()).position().isPresent();
+        repairLog(damage, isRebuilt ? OptionalLong.empty() : OptionalLong.of(applied));
     }
 
-    private void repairLog(ConsensusError.Corrupt damage, long applied) {
+    private void repairLog(ConsensusError.Corrupt damage, OptionalLong applied) {
         try {
             files().repair(damage, applied, config.members(), parts, report::progress)
                     .ifPresent(

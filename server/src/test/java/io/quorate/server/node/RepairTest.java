@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.ReadMode;
+import io.quorate.kv.client.KvAdmin;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.client.KvClientException;
@@ -22,8 +23,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -132,6 +135,37 @@ class RepairTest {
         }
     }
 
+    @Test
+    @Timeout(60)
+    void aSnapshotThatIsDamagedBeforeOrDuringARebuildComesFromAPeer() throws Exception {
+        try (TestNodes nodes = filled(3, "raft")) {
+            int leader = nodes.leader();
+            // With one peer, both repairs fetch the same snapshot.
+            nodes.stop(nodes.follower());
+            int id = nodes.follower();
+            try (KvAdmin admin = KvAdmin.create(KvClientConfig.of(List.of(nodes.address(id))))) {
+                admin.snapshotAt(nodes.address(id));
+            }
+            nodes.stop(id);
+
+            flip(snapshot(id), value(1));
+            NodeRebuild.prepare(nodes.config(id));
+            flip(snapshot(id), value(1));
+
+            assertHasAllKeys(nodes.start(id));
+            assertRepairedOnce(nodes.node(id), "the snapshot");
+            IntStream.of(id, leader).mapToObj(nodes::node).forEach(Node::kill);
+        }
+    }
+
+    private Path snapshot(int node) throws IOException {
+        try (Stream<Path> files = Files.list(file(node, "/consensus"))) {
+            return files.filter(file -> file.getFileName().toString().startsWith("snapshot-"))
+                    .findAny()
+                    .orElseThrow();
+        }
+    }
+
     private TestNodes filled(int count, String engine) throws IOException {
         TestNodes nodes =
                 TestNodes.replicated(
@@ -140,6 +174,7 @@ class RepairTest {
                         "consensus.engine=" + engine,
                         "consensus.storage=wal",
                         "kv.store=rocksdb",
+                        "server.admin=local",
                         "storage.wal.scrub_share=1",
                         "storage.wal.segment_bytes=16MiB");
         try (KvClient client = client(nodes.node(nodes.leader()))) {

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -93,7 +94,7 @@ final class SimRepair implements Upkeep.Owner {
             holdings = damaged;
             repair = new Repair(damaged, link, node::say);
             transport.start();
-            repair.start(damage, node.durable().position(), members)
+            repair.start(damage, OptionalLong.of(node.durable().position()), members)
                     .whenComplete(
                             (took, failure) -> world.timeline.after(1, () -> ended(took, failure)));
         } catch (IOException e) {
