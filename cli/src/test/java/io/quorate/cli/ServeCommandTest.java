@@ -111,8 +111,9 @@ class ServeCommandTest {
     }
 
     @Test
-    void secondProcessOnTheSameDataIsRefusedAndDoesNotDisturbTheFirst() throws Exception {
-        String address = address(serveReplica("first.toml"));
+    void aReplicaOutlivesASecondProcessOnItsDataAndTheLossOfItsLog() throws Exception {
+        Process first = serveReplica("first.toml");
+        String address = address(first);
         Process second = serveReplica("second.toml");
 
         assertThat(second.waitFor(60, TimeUnit.SECONDS)).isTrue();
@@ -122,6 +123,19 @@ class ServeCommandTest {
                 .contains("is in use by another process");
         Cli put = Cli.run("kv", "put", "key", "value", "--endpoints", address);
         assertThat(put.exit()).as(put.err()).isZero();
+
+        assertRestartsAfterTheLossOfItsLog(first, address);
+    }
+
+    private void assertRestartsAfterTheLossOfItsLog(Process server, String address)
+            throws Exception {
+        Files.delete(directory.resolve("data/node-1/consensus/0000000000000001.wal"));
+        TestNodes.await(() -> hasError("node 1 is repaired: "));
+
+        Cli get = Cli.run("kv", "get", "key", "--endpoints", address, "--timeout", "30");
+        assertThat(get.out()).as(get.err()).isEqualToIgnoringNewLines("value");
+        assertThat(Files.readString(errors)).containsOnlyOnce("node 1 closes to repair its files");
+        assertThat(server.isAlive()).isTrue();
     }
 
     @Test
@@ -161,7 +175,13 @@ class ServeCommandTest {
         LocalClusterConfig alone =
                 new LocalClusterConfig("quorate", "raft", "grpc", "wal", "memory", 1);
         Files.writeString(file, alone.toml(directory));
-        return start(List.of(), "serve", "--node=1", "--config=" + file);
+        return start(
+                List.of(),
+                "serve",
+                "--node=1",
+                "--config=" + file,
+                "--set=storage.wal.scrub_share=1",
+                "--set=log.level=warn");
     }
 
     private Process serve(String... options) throws IOException {

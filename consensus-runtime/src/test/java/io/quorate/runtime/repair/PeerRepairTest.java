@@ -3,8 +3,11 @@ package io.quorate.runtime.repair;
 import static io.quorate.runtime.repair.RepairRig.PEER;
 import static io.quorate.runtime.repair.RepairRig.SELF;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
@@ -73,6 +76,32 @@ class PeerRepairTest {
 
         assertThat(rig.sent)
                 .endsWith(new RepairMessage.Piece(0, 1, 0, Bytes.utf8(isReplaced ? "" : "s")));
+    }
+
+    @Test
+    void aFailedWriteOrSyncEndsTheRepairAndIsNotRepeated() throws IOException {
+        rig.repair(SELF, PEER);
+        rig.disk.failAt(-1);
+        rig.deliver(THE_COMMAND);
+        assertThat(rig.disk.operations()).isGreaterThan(20);
+
+        for (int step = 0; step < rig.disk.operations(); step++) {
+            RepairRig failing = new RepairRig();
+            CompletableFuture<Optional<String>> outcome = failing.repair(SELF, PEER);
+            failing.disk.failAt(step);
+            failing.deliver(THE_COMMAND);
+            failing.lanes.pass(10_000_000_000L);
+            failing.deliver(THE_COMMAND);
+
+            assertThatThrownBy(() -> outcome.getNow(Optional.empty()))
+                    .cause()
+                    .isInstanceOfSatisfying(
+                            ConsensusException.class,
+                            e ->
+                                    assertThat(e.error())
+                                            .isInstanceOf(ConsensusError.StorageFailed.class));
+            assertThat(failing.disk.attemptsAfterFailure).as("step %d", step).isZero();
+        }
     }
 
     private List<RepairMessage.Search> answerInVain(int seconds) {

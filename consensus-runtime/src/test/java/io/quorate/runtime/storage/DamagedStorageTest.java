@@ -261,6 +261,25 @@ class DamagedStorageTest {
     }
 
     @Test
+    void theNextStartRemovesTheLeftoversOfAnInterruptedRewrite() throws IOException {
+        written().storage().close();
+        TestDisk finished = disk.copy();
+        repair(finished);
+        int steps = finished.operations();
+        open(finished);
+        assertThat(finished.list()).hasSameSizeAs(disk.list()).doesNotContain(SEGMENT, OUTLINES);
+
+        for (int step = 0; step < steps; step++) {
+            TestDisk dying = disk.copy().dieBefore(step);
+            assertThatThrownBy(() -> repair(dying)).isInstanceOf(TestDisk.PowerLoss.class);
+            TestDisk back = dying.copy();
+
+            assertThat(records(back)).isEqualTo(RECORDS);
+            assertThat(List.of(disk.list(), finished.list())).contains(back.list());
+        }
+    }
+
+    @Test
     void outlinesKeepTheirBytes() {
         written();
         assertThat(Bytes.wrap(disk.bytes(OUTLINES), 0, 50).toHex())

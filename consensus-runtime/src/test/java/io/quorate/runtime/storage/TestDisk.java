@@ -57,6 +57,9 @@ public final class TestDisk implements Disk {
     int writes;
     int syncs;
 
+    /** The writes and syncs that were tried after the failure of {@link #failAt}. */
+    public int attemptsAfterFailure;
+
     /** Whether no file can take more bytes than it has. */
     boolean full;
 
@@ -110,7 +113,7 @@ public final class TestDisk implements Disk {
     }
 
     /** An independent copy of all files as they can be read now, all of it durable. */
-    public TestDisk copy() {
+    TestDisk copy() {
         TestDisk copy = new TestDisk();
         names.forEach((name, content) -> copy.put(name, content.bytes));
         return copy;
@@ -195,6 +198,13 @@ public final class TestDisk implements Disk {
         return this;
     }
 
+    private void enterWrite() throws IOException {
+        if (failsAt >= 0 && operations > failsAt) {
+            attemptsAfterFailure++;
+        }
+        enter();
+    }
+
     private void enter() throws IOException {
         if (dead || operations == diesAt) {
             dead = true;
@@ -248,7 +258,7 @@ public final class TestDisk implements Disk {
 
     @Override
     public void sync() throws IOException {
-        enter();
+        enterWrite();
         durableNames = new TreeMap<>(names);
         unsyncedNames.clear();
     }
@@ -277,7 +287,7 @@ public final class TestDisk implements Disk {
 
         @Override
         public void write(long offset, ByteBuffer source) throws IOException {
-            enter();
+            enterWrite();
             if (full && (copiesOnWrite || offset + source.remaining() > content.bytes.length)) {
                 throw new DiskFullException("no room for " + source.remaining() + " bytes");
             }
@@ -322,7 +332,7 @@ public final class TestDisk implements Disk {
         @Override
         public void sync() throws IOException {
             try {
-                enter();
+                enterWrite();
                 syncs++;
                 for (UnaryOperator<byte[]> change : content.unsynced) {
                     content.durable = change.apply(content.durable);

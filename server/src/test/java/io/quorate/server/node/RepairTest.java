@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
 import io.quorate.api.ReadMode;
 import io.quorate.kv.client.KvAdmin;
 import io.quorate.kv.client.KvClient;
@@ -155,6 +157,39 @@ class RepairTest {
             assertHasAllKeys(nodes.start(id));
             assertRepairedOnce(nodes.node(id), "the snapshot");
             IntStream.of(id, leader).mapToObj(nodes::node).forEach(Node::kill);
+        }
+    }
+
+    @Test
+    @Timeout(60)
+    void aRepairDoesNotHideAmnesia() throws Exception {
+        try (TestNodes nodes =
+                TestNodes.replicated(
+                        directory,
+                        3,
+                        "consensus.engine=raft",
+                        "consensus.storage=wal",
+                        "storage.wal.segment_bytes=16MiB",
+                        "consensus.raft.heartbeat_interval=40ms",
+                        "consensus.raft.election_timeout_min=200ms",
+                        "consensus.raft.election_timeout_max=400ms")) {
+            TestNodes.await(
+                    () -> IntStream.rangeClosed(1, 3).anyMatch(id -> nodes.inTouch(id) == 2));
+            nodes.node(1).kill();
+            Files.move(directory.resolve("data/node-1"), directory.resolve("wiped"));
+            assertThat(nodes.start(1).stopped().toCompletableFuture().get().error())
+                    .isInstanceOf(ConsensusError.Amnesia.class);
+            nodes.stop(1);
+            nodes.node(2).kill();
+            nodes.node(3).kill();
+
+            Files.delete(file(1, SEGMENT));
+            Files.delete(file(1, "/note-0"));
+
+            assertThatThrownBy(() -> nodes.start(1))
+                    .isInstanceOfSatisfying(
+                            ConsensusException.class,
+                            e -> assertThat(e.error()).isInstanceOf(ConsensusError.Amnesia.class));
         }
     }
 
