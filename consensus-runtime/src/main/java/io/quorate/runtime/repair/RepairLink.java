@@ -3,6 +3,7 @@ package io.quorate.runtime.repair;
 import io.quorate.api.Channel;
 import io.quorate.api.ClusterId;
 import io.quorate.api.Envelope;
+import io.quorate.api.EnvelopeListener;
 import io.quorate.api.NodeId;
 import io.quorate.api.Transport;
 import io.quorate.runtime.host.Lanes;
@@ -52,14 +53,15 @@ public final class RepairLink {
     void listen(BiConsumer<NodeId, RepairMessage> receiver) {
         transport.listen(
                 GROUP,
-                (channel, envelope) -> {
-                    if (envelope.cluster().equals(cluster)
-                            && envelope.to().equals(self)
-                            && unread.get() < UNREAD_MAX) {
-                        unread.incrementAndGet();
-                        lanes.loop(() -> read(envelope, receiver));
-                    }
-                });
+                EnvelopeListener.prompt(
+                        (channel, envelope) -> {
+                            if (envelope.cluster().equals(cluster)
+                                    && envelope.to().equals(self)
+                                    && unread.get() < UNREAD_MAX) {
+                                unread.incrementAndGet();
+                                lanes.loop(() -> read(envelope, receiver));
+                            }
+                        }));
     }
 
     private void read(Envelope envelope, BiConsumer<NodeId, RepairMessage> receiver) {

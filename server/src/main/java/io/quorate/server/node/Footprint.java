@@ -3,6 +3,7 @@ package io.quorate.server.node;
 import io.quorate.kv.KvDatabase;
 import io.quorate.kv.v1.StatusReply;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.OptionalLong;
@@ -85,11 +86,12 @@ final class Footprint {
 
     private static OptionalLong residentBytes() {
         try {
-            for (String line : Files.readAllLines(PROCESS)) {
-                if (line.startsWith(RESIDENT)) {
-                    String[] words = line.substring(RESIDENT.length()).strip().split(" ", 2);
-                    return OptionalLong.of(Long.parseLong(words[0]) << 10);
-                }
+            String text = Files.readString(PROCESS, StandardCharsets.ISO_8859_1);
+            int label = text.indexOf(RESIDENT);
+            if (label >= 0) {
+                String kibibytes =
+                        text.substring(label + RESIDENT.length(), text.indexOf("kB", label));
+                return OptionalLong.of(Long.parseLong(kibibytes.strip()) << 10);
             }
         } catch (IOException | RuntimeException e) {
             // Another system, or another form of the file.

@@ -27,8 +27,8 @@ final class InboundStream extends ServerCall.Listener<RawBatch> implements Inflo
     /** Receives the batches of a stream. */
     interface Receiver {
 
-        /** Whether it takes batches at once, so that the network's own thread may bring them. */
-        boolean isPrompt();
+        /** Whether it takes a batch at once, so that the network's own thread may bring it. */
+        boolean isPrompt(List<Envelope> batch);
 
         /** Takes a batch. */
         void deliver(Inflow flow, List<Envelope> batch);
@@ -111,7 +111,7 @@ final class InboundStream extends ServerCall.Listener<RawBatch> implements Inflo
         if (reader.asked() != 0) {
             send(Beat.newBuilder().setAsked(reader.asked()).build());
         }
-        if (handedOverCount.get() == 0 && receiver.isPrompt()) {
+        if (handedOverCount.get() == 0 && receiver.isPrompt(batch)) {
             deliver(batch);
         } else {
             handOver(batch);

@@ -108,8 +108,8 @@ final class PeerCalls {
         }
 
         @Override
-        public boolean isPrompt() {
-            return inbound.isPrompt();
+        public boolean isPrompt(List<Envelope> batch) {
+            return inbound.isPrompt(batch);
         }
 
         @Override

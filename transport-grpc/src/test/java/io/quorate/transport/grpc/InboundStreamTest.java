@@ -82,7 +82,7 @@ class InboundStreamTest {
         private int ended;
 
         @Override
-        public boolean isPrompt() {
+        public boolean isPrompt(List<Envelope> batch) {
             return prompt;
         }
 

@@ -108,6 +108,11 @@ public final class Inbound {
         return listeners.arePrompt();
     }
 
+    /** Whether any thread may {@link #deliver} this batch, whatever other groups' listeners do. */
+    public boolean isPrompt(List<Envelope> batch) {
+        return listeners.arePrompt(batch);
+    }
+
     /** Hands the envelopes that {@code flow} brought to the listeners, and counts them. */
     public void deliver(
             NodeId from, Channel channel, InboundLane lane, Inflow flow, List<Envelope> batch) {

@@ -46,6 +46,14 @@ final class Listeners {
         return slow == 0;
     }
 
+    /** Whether those that would get {@code batch} return at once. */
+    boolean arePrompt(List<Envelope> batch) {
+        return arePrompt()
+                || batch.stream()
+                        .map(envelope -> groups.get(envelope.group()))
+                        .allMatch(listening -> listening != null && listening.isPrompt());
+    }
+
     /**
      * Hands a batch over, one envelope after the other, as long as {@code mayGoOn} says so.
      *
