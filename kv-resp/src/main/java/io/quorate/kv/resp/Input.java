@@ -85,7 +85,7 @@ final class Input {
             Request request = decoder.next(bytes, authenticated);
             return request == null ? null : client.handle(request);
         } catch (RespError e) {
-            return client.refuse(e);
+            return decoder.skippedWatch() ? client.refuseWatch(e) : client.refuse(e);
         } catch (ProtocolException e) {
             client.quit();
             return Job.answered(e.reply());

@@ -152,6 +152,14 @@ class BatchesTest {
     }
 
     @Test
+    void execDoesNotRunAfterAWatchThatIsTooLarge() {
+        int size = 5 << 20;
+        String watch = "*2\r\n$5\r\nWATCH\r\n$" + size + "\r\n" + "k".repeat(size);
+        assertThat(client.ask(watch, "multi", "incr n", "exec")).contains("+QUEUED -EXECABORT");
+        assertThat(client.ask("multi", "incr n", "exec")).isEqualTo("+OK +QUEUED *1 :1");
+    }
+
+    @Test
     void aRefusedExecEndsItsTransaction() {
         assertThat(client.ask("multi", "incr n", "exec now")).contains("-EXECABORT");
         assertThat(client.ask("incr n")).isEqualTo(":1");

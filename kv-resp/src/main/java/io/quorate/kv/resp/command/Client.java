@@ -89,6 +89,11 @@ public final class Client {
         return Job.answered(Reply.of(error));
     }
 
+    /** Refuses a WATCH, and with it the transaction that it was to guard. */
+    public Job refuseWatch(RespError error) {
+        return Job.answered(transaction.watchFailed(error));
+    }
+
     public boolean isAuthenticated() {
         return identity.isKnown();
     }

@@ -29,6 +29,7 @@ public final class RequestDecoder {
     private List<Bytes> parts = new ArrayList<>();
     private int partsLeft;
     private long requestBytes;
+    private boolean skippedWatch;
 
     /** What is left of the present string and its line end; {@link #NONE} before its length. */
     private int bytesLeft = NONE;
@@ -45,6 +46,11 @@ public final class RequestDecoder {
     /** The size of these parts, at most. */
     public long heldBytes() {
         return parts.isEmpty() ? 0 : requestBytes - Math.max(0, bytesLeft);
+    }
+
+    /** Whether the request that was just skipped for its size was a WATCH. */
+    public boolean skippedWatch() {
+        return skippedWatch;
     }
 
     /**
@@ -91,6 +97,7 @@ public final class RequestDecoder {
         }
         partsLeft = (int) Math.max(0, count);
         requestBytes = 0;
+        skippedWatch = false;
     }
 
     private boolean beginPart(ByteBuf in, boolean authenticated) {
@@ -116,6 +123,7 @@ public final class RequestDecoder {
 
     private boolean readPart(ByteBuf in) {
         if (requestBytes > requestBytesMax) {
+            skippedWatch |= !parts.isEmpty() && new Request(parts).word(0).equals("watch");
             parts.clear();
             int skipped = Math.min(bytesLeft, in.readableBytes());
             in.skipBytes(skipped);
