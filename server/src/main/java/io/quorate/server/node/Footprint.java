@@ -59,7 +59,7 @@ final class Footprint {
     }
 
     /** Counts the keys for the next status: the store may answer slowly, but a status must not. */
-    private void count(long applied) {
+    void count(long applied) {
         boolean isUrgent = applied != countedApplied && keys.orElse(0) < SMALL_KEYS;
         long pause = isUrgent ? SMALL_COUNTED_NANOS : COUNTED_NANOS;
         long now = nanoTime.getAsLong();

@@ -188,7 +188,7 @@ public final class Node implements AutoCloseable {
             context.getBean(DigestWorker.class)
                     .compare(() -> addresses.addedTo(compared.status().membership()), this::stopAs);
         }
-        watchDisk();
+        NodeBeans.watchDisk(context, addresses);
         // Its uptime begins.
         context.getBean(Footprint.class);
         context.getBean(HistoryRelease.class).start();
@@ -207,20 +207,6 @@ public final class Node implements AutoCloseable {
 
     private NodePrograms programs() {
         return context.getBean(NodePrograms.class);
-    }
-
-    private void watchDisk() {
-        DiskWatch disk = context.getBean(DiskWatch.class);
-        KvDatabase database = context.getBean(KvDatabase.class);
-        if (engine != null && database instanceof ReplicatedDatabase replicated) {
-            ConsensusEngine watched = engine;
-            disk.watch(
-                    watched,
-                    () -> addresses.addedTo(watched.status().membership()),
-                    replicated::refuseWrites);
-        } else if (database instanceof StandaloneDatabase standalone) {
-            disk.watch(standalone::refuseWrites);
-        }
     }
 
     private KvService service(
@@ -267,6 +253,7 @@ public final class Node implements AutoCloseable {
 
     /** The view of this node for the pages over HTTP. */
     private final class OwnView implements NodeView {
+        private final Footprint footprint = context.getBean(Footprint.class);
         private final KvDatabase database;
 
         OwnView(KvDatabase database) {
@@ -276,6 +263,16 @@ public final class Node implements AutoCloseable {
         @Override
         public StatusReply status() {
             return statusReply(addresses::of).build();
+        }
+
+        @Override
+        public StatusReply progress() {
+            if (engine == null || transport == null) {
+                return status();
+            }
+            EngineStatus status = engine.status();
+            footprint.count(status.applied());
+            return new NodeStatus(config, member -> "").progress(status, transport.links());
         }
 
         @Override

@@ -7,6 +7,9 @@ import io.quorate.kv.KvDatabase;
 import io.quorate.kv.KvStore;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.server.config.NodeConfig;
+import io.quorate.server.disk.DiskWatch;
+import io.quorate.server.kv.ReplicatedDatabase;
+import io.quorate.server.kv.StandaloneDatabase;
 import io.quorate.server.repair.NodeRepair;
 import java.util.function.Consumer;
 
@@ -44,5 +47,20 @@ final class NodeBeans {
         return cause instanceof RuntimeException unchecked
                 ? unchecked
                 : new IllegalStateException(cause);
+    }
+
+    /** Starts to watch the disk, so that writes are refused while it is full. */
+    static void watchDisk(ApplicationContext parts, ToldAddresses addresses) {
+        DiskWatch disk = parts.getBean(DiskWatch.class);
+        KvDatabase database = parts.getBean(KvDatabase.class);
+        if (database instanceof ReplicatedDatabase replicated) {
+            SwitchableEngine engine = parts.getBean(SwitchableEngine.class);
+            disk.watch(
+                    engine,
+                    () -> addresses.addedTo(engine.status().membership()),
+                    replicated::refuseWrites);
+        } else if (database instanceof StandaloneDatabase standalone) {
+            disk.watch(standalone::refuseWrites);
+        }
     }
 }

@@ -47,28 +47,34 @@ final class NodeStatus {
 
     StatusReply.Builder replicated(SwitchableEngine engine, List<PeerLink> links) {
         EngineStatus status = engine.status();
+        return withEngine(engine)
+                .mergeFrom(progress(status, links))
+                .setTransport(config.transport())
+                .setStorage(config.storage())
+                .setHealth(status.health().name().toLowerCase(Locale.ROOT))
+                .setRole(status.role())
+                .setSnapshotPosition(status.snapshotPosition())
+                .setQuorum(engine.quorum())
+                .setDownAfterMillis(ClusterHealth.downAfter(engine.settings()).toMillis())
+                .putAllCounters(engine.counters())
+                .setExplanation(
+                        status.leader().isEmpty() && status.health() == Health.RUNNING
+                                ? engine.explain() + unreachable(links, status)
+                                : engine.explain());
+    }
+
+    /** The part of a status that is cheap enough to be taken every second. */
+    StatusReply progress(EngineStatus status, List<PeerLink> links) {
         StatusReply.Builder reply =
-                withEngine(engine)
-                        .setTransport(config.transport())
-                        .setStorage(config.storage())
-                        .setHealth(status.health().name().toLowerCase(Locale.ROOT))
-                        .setRole(status.role())
+                StatusReply.newBuilder()
                         .setLeading(status.leading())
                         .setLeader(status.leader().map(NodeId::value).orElse(0))
                         .setEpoch(status.epoch())
                         .setDecided(status.decided())
-                        .setApplied(status.applied())
-                        .setSnapshotPosition(status.snapshotPosition())
-                        .setQuorum(engine.quorum())
-                        .setDownAfterMillis(ClusterHealth.downAfter(engine.settings()).toMillis())
-                        .putAllCounters(engine.counters())
-                        .setExplanation(
-                                status.leader().isEmpty() && status.health() == Health.RUNNING
-                                        ? engine.explain() + unreachable(links, status)
-                                        : engine.explain());
+                        .setApplied(status.applied());
         status.membership().members().forEach(member -> reply.addMembers(member(member, status)));
         links.forEach(link -> reply.addLinks(link(link)));
-        return reply;
+        return reply.build();
     }
 
     private StatusReply.Builder withEngine(SwitchableEngine engine) {

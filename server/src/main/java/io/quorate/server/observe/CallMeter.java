@@ -142,10 +142,15 @@ final class CallMeter {
                 new Interval(
                         histogram.getTotalCount(),
                         failed - failuresSeen,
-                        histogram.getValueAtPercentile(50),
-                        histogram.getValueAtPercentile(99));
+                        percentile(histogram, 50),
+                        percentile(histogram, 99));
         failuresSeen = failed;
         return interval;
+    }
+
+    /** An empty histogram would be searched to its end. */
+    private static long percentile(Histogram histogram, double percent) {
+        return histogram.getTotalCount() == 0 ? 0 : histogram.getValueAtPercentile(percent);
     }
 
     /**

@@ -13,6 +13,11 @@ public interface NodeView {
     /** Its status: one consistent picture. */
     StatusReply status();
 
+    /** At least the positions, leader, members and links of its status; taken every second. */
+    default StatusReply progress() {
+        return status();
+    }
+
     /** The address at which it serves clients, {@code host:port}. */
     String clientAddress();
 

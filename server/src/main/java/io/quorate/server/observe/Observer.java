@@ -109,7 +109,7 @@ public final class Observer implements AutoCloseable {
     private void tick(NodeView view, ClusterWatch watch) {
         try {
             long now = System.nanoTime();
-            StatusReply status = view.status();
+            StatusReply status = view.progress();
             links.look(status);
             past.seconds()
                     .add(

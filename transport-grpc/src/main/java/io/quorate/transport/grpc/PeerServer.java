@@ -83,7 +83,9 @@ final class PeerServer {
                         .flowControlWindow(FLOW_WINDOW_BYTES)
                         .handshakeTimeout(settings.connectTimeoutNanos(), TimeUnit.NANOSECONDS)
                         .maxConnectionIdle(settings.keepaliveTimeoutNanos(), TimeUnit.NANOSECONDS)
-                        .keepAliveTime(settings.keepaliveNanos(), TimeUnit.NANOSECONDS)
+                        // These pings only free the connections of dead callers, which is not
+                        // urgent.
+                        .keepAliveTime(settings.keepaliveTimeoutNanos(), TimeUnit.NANOSECONDS)
                         .keepAliveTimeout(settings.keepaliveTimeoutNanos(), TimeUnit.NANOSECONDS)
                         // Callers ping every 10 s at most; see OutboundConnection.
                         .permitKeepAliveTime(5, TimeUnit.SECONDS)
