@@ -2,11 +2,11 @@ package io.quorate.kv.state;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.KeyRange;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class WrittenFamily {
 
-    private static final long NEVER = 0;
+    private static final long NEVER = KeyVersions.NEVER;
 
     /** After this number of writes without a query for a range, {@link #ordered} is dropped. */
     private static final int UNASKED_MAX = 100_000;
 
     /** The single keys. */
-    private final Map<Bytes, Long> keys = new HashMap<>();
+    private final KeyVersions keys = new KeyVersions(ThreadLocalRandom.current().nextLong());
 
     /**
      * The same versions in the order of the keys. Kept only while ranges are queried, since
@@ -85,7 +85,7 @@ final class WrittenFamily {
             newest = Math.max(newest, version);
         }
         if (isPoint(range)) {
-            return Math.max(newest, keys.getOrDefault(range.begin(), NEVER));
+            return Math.max(newest, keys.get(range.begin()));
         }
         for (long version : part(ordered(), range).values()) {
             newest = Math.max(newest, version);
@@ -104,7 +104,8 @@ final class WrittenFamily {
     private TreeMap<Bytes, Long> ordered() {
         TreeMap<Bytes, Long> known = ordered;
         if (known == null) {
-            known = new TreeMap<>(keys);
+            known = new TreeMap<>();
+            keys.forEach(known::put);
             ordered = known;
         }
         unasked = 0;
