@@ -1,16 +1,20 @@
 package io.quorate.bench.failover;
 
 import io.quorate.api.NodeId;
+import io.quorate.bench.failover.ServerCluster.PositionedDigest;
 import io.quorate.bench.failover.ServerCluster.ServerStatus;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 
 /** Waits for the nodes of a cluster. A wait in vain ends with an {@link IllegalStateException}. */
 public final class ClusterWaits {
@@ -76,7 +80,7 @@ public final class ClusterWaits {
     }
 
     /** The newest position that any node knows to be decided. */
-    public long decided() {
+    private long decided() {
         long decided = 0;
         for (NodeId node : servers.nodes()) {
             decided = Math.max(decided, servers.status(node).map(ServerStatus::decided).orElse(0L));
@@ -84,8 +88,22 @@ public final class ClusterWaits {
         return decided;
     }
 
-    public void awaitSamePositions() throws InterruptedException {
-        await("all nodes to hold the same positions", this::isSettled);
+    /**
+     * Waits until all nodes have applied the same positions, and returns their distinct digests. A
+     * status may lag behind its node, so only the digests' own positions prove this.
+     */
+    public Set<String> awaitDigests() throws InterruptedException {
+        List<PositionedDigest> all = new ArrayList<>();
+        await(
+                "all nodes to hold the same positions",
+                () -> {
+                    all.clear();
+                    if (isSettled()) {
+                        servers.nodes().forEach(node -> all.add(servers.positionedDigest(node)));
+                    }
+                    return all.stream().map(PositionedDigest::position).distinct().count() == 1;
+                });
+        return all.stream().map(PositionedDigest::digest).collect(Collectors.toSet());
     }
 
     private boolean isSettled() {

@@ -5,7 +5,6 @@ import io.quorate.bench.failover.FailoverReport.Findings;
 import io.quorate.bench.failover.ServerCluster.ServerStatus;
 import java.io.IOException;
 import java.util.BitSet;
-import java.util.HashSet;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -135,16 +134,15 @@ final class MeasuredCluster implements AutoCloseable {
 
     /** Reads the writes that every node holds. */
     Findings verify() throws InterruptedException {
-        waits.awaitSamePositions();
+        Set<String> digests = waits.awaitDigests();
         BitSet lost = new BitSet();
         BitSet uncalledFor = new BitSet();
-        Set<String> digests = new HashSet<>();
+
         for (NodeId node : servers.nodes()) {
             BitSet held = new BitSet();
             servers.readAll(node, number -> held.set(Math.toIntExact(number)));
             lost.or(log.lost(held));
             uncalledFor.or(log.uncalledFor(held));
-            digests.add(servers.digest(node));
         }
         return new Findings(lost.cardinality(), uncalledFor.cardinality(), digests.size() == 1);
     }

@@ -44,6 +44,9 @@ public interface ServerCluster extends AutoCloseable {
      */
     record ServerStatus(boolean leading, long epoch, long decided, long applied) {}
 
+    /** The digest of a node's state at a position. */
+    record PositionedDigest(long position, String digest) {}
+
     /**
      * How long a node waits without a sign of a leader before it starts an election: a random time
      * between these bounds.
@@ -81,6 +84,11 @@ public interface ServerCluster extends AutoCloseable {
 
     /** A fingerprint of the state that a node has applied, and of its position. */
     String digest(NodeId node);
+
+    /** The digest with its position. The default suits nodes whose status never lags. */
+    default PositionedDigest positionedDigest(NodeId node) {
+        return new PositionedDigest(status(node).orElseThrow().applied(), digest(node));
+    }
 
     /** Ends all processes and removes their files. */
     @Override

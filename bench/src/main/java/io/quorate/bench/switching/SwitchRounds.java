@@ -8,7 +8,6 @@ import io.quorate.bench.failover.WriteLog;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -119,15 +118,7 @@ final class SwitchRounds {
     private Audit audit() throws InterruptedException {
         progress.accept("reading all that the nodes hold");
         ServerCluster servers = cluster.servers();
-        Set<String> digests = new HashSet<>();
-        long decided;
-        // Digests of different positions differ, and an election decides one more.
-        do {
-            decided = waits.decided();
-            waits.awaitSamePositions();
-            digests.clear();
-            servers.nodes().forEach(node -> digests.add(servers.digest(node)));
-        } while (digests.size() > 1 && waits.decided() != decided);
+        Set<String> digests = waits.awaitDigests();
         List<Audit.Holdings> nodes = new ArrayList<>();
         servers.nodes().forEach(node -> nodes.add(number -> servers.readAll(node, number)));
         return Audit.of(log, nodes, digests);

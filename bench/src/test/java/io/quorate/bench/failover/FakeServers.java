@@ -28,6 +28,7 @@ final class FakeServers implements ServerCluster {
     int kills;
     boolean closed;
     private boolean cannotEnd;
+    private int laggingDigests;
 
     FakeServers() {
         List.of(1, 2, 3).forEach(id -> held.put(id, new BitSet()));
@@ -36,6 +37,12 @@ final class FakeServers implements ServerCluster {
     /** Node 2 does not keep the write of this number. */
     FakeServers forgetting(long number) {
         forgottenByTwo.add(number);
+        return this;
+    }
+
+    /** The next digest is of an older position than the statuses show. */
+    FakeServers withLaggingDigest() {
+        laggingDigests = 1;
         return this;
     }
 
@@ -127,6 +134,13 @@ final class FakeServers implements ServerCluster {
     @Override
     public synchronized String digest(NodeId node) {
         return own(node).toString();
+    }
+
+    @Override
+    public synchronized PositionedDigest positionedDigest(NodeId node) {
+        return laggingDigests-- > 0
+                ? new PositionedDigest(0, "older")
+                : ServerCluster.super.positionedDigest(node);
     }
 
     @Override

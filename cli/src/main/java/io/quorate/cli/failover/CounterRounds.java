@@ -3,7 +3,7 @@ package io.quorate.cli.failover;
 import io.quorate.api.Bytes;
 import io.quorate.api.NodeId;
 import io.quorate.api.ReadMode;
-import io.quorate.bench.failover.ServerCluster.ServerStatus;
+import io.quorate.bench.failover.ClusterWaits;
 import io.quorate.kv.KvStore;
 import io.quorate.kv.OutcomeUnknownException;
 import io.quorate.kv.client.KvClient;
@@ -14,17 +14,14 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -38,13 +35,12 @@ public final class CounterRounds {
     private static final RetryLimit PERSISTENT =
             new RetryLimit(Integer.MAX_VALUE, Duration.ofMinutes(2));
     private static final ReadMode LOCAL = new ReadMode.Stale(Duration.ofDays(1));
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(180);
-    private static final long POLL_MILLIS = 20;
 
     /** How many increments are made before a node is killed, and again before it comes back. */
     private static final int INCREMENTS_BETWEEN = 10;
 
     private final ServerProcesses servers;
+    private final ClusterWaits waits;
     private final int clients;
     private final Random random;
     private final Consumer<String> progress;
@@ -97,6 +93,7 @@ public final class CounterRounds {
     public CounterRounds(
             ServerProcesses servers, int clients, long seed, Consumer<String> progress) {
         this.servers = servers;
+        this.waits = new ClusterWaits("counter", servers);
         this.clients = clients;
         this.random = new Random(seed);
         this.progress = progress;
@@ -108,12 +105,7 @@ public final class CounterRounds {
      * @throws IllegalStateException if the cluster does not serve, or a client fails
      */
     public Result run(int rounds) throws IOException, InterruptedException {
-        for (NodeId node : servers.nodes()) {
-            servers.start(node);
-        }
-        for (NodeId node : servers.nodes()) {
-            await("node " + node + " to answer", () -> servers.status(node).isPresent());
-        }
+        waits.start();
         List<Thread> counting = begin();
         int leaders = 0;
         try {
@@ -181,17 +173,15 @@ public final class CounterRounds {
     /** Kills a node and restarts it; returns whether it was the leader. */
     private boolean round(int round, int rounds) throws IOException, InterruptedException {
         awaitIncrements();
-        Optional<NodeId> leader = leader();
-        boolean kill = round % 2 == 0 && leader.isPresent();
+        NodeId leader = waits.awaitLeader();
         NodeId victim =
-                kill ? leader.get() : servers.nodes().get(random.nextInt(servers.nodes().size()));
+                round % 2 == 0
+                        ? leader
+                        : servers.nodes().get(random.nextInt(servers.nodes().size()));
         long before = acknowledged.get();
         servers.kill(victim);
         awaitIncrements();
-        servers.start(victim);
-        await("node " + victim + " to come back", () -> servers.status(victim).isPresent());
-        long decided = decided();
-        await("node " + victim + " to catch up", () -> hasApplied(victim, decided));
+        waits.restart(victim);
         progress.accept(
                 String.format(
                         Locale.ROOT,
@@ -199,15 +189,15 @@ public final class CounterRounds {
                         round,
                         rounds,
                         victim,
-                        leader.equals(Optional.of(victim)) ? ", which led" : "",
+                        leader.equals(victim) ? ", which led" : "",
                         acknowledged.get() - before,
                         acknowledged.get()));
-        return leader.equals(Optional.of(victim));
+        return leader.equals(victim);
     }
 
     private void awaitIncrements() throws InterruptedException {
         long from = acknowledged.get();
-        await(
+        waits.await(
                 INCREMENTS_BETWEEN + " increments",
                 () -> {
                     requireNoFailure();
@@ -222,23 +212,10 @@ public final class CounterRounds {
         }
     }
 
-    private Optional<NodeId> leader() {
-        Map<NodeId, Long> leading = new HashMap<>();
-        for (NodeId node : servers.nodes()) {
-            servers.status(node)
-                    .filter(ServerStatus::leading)
-                    .ifPresent(status -> leading.put(node, status.epoch()));
-        }
-        return leading.entrySet().stream().max(Map.Entry.comparingByValue()).map(Map.Entry::getKey);
-    }
-
     private Result result(int rounds, int leaders) throws InterruptedException {
-        long decided = decided();
-        await(
-                "all nodes to hold the same positions",
-                () -> servers.nodes().stream().allMatch(node -> hasApplied(node, decided)));
+        Set<String> digests = waits.awaitDigests();
         Map<Integer, Long> counted = new TreeMap<>();
-        List<String> digests = new ArrayList<>();
+
         for (NodeId node : servers.nodes()) {
             counted.put(
                     node.value(),
@@ -247,35 +224,8 @@ public final class CounterRounds {
                             .join()
                             .map(CounterRounds::number)
                             .orElse(0L));
-            digests.add(servers.digest(node));
         }
-        boolean equal = digests.stream().distinct().count() == 1;
+        boolean equal = digests.size() == 1;
         return new Result(rounds, leaders, acknowledged.get(), unknown.get(), counted, equal);
-    }
-
-    private boolean hasApplied(NodeId node, long position) {
-        return servers.status(node).filter(now -> now.applied() >= position).isPresent();
-    }
-
-    private long decided() {
-        long decided = 0;
-        for (NodeId node : servers.nodes()) {
-            decided = Math.max(decided, servers.status(node).map(ServerStatus::decided).orElse(0L));
-        }
-        return decided;
-    }
-
-    private static void await(String what, BooleanSupplier condition) throws InterruptedException {
-        long deadline = System.nanoTime() + PATIENCE_NANOS;
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - deadline > 0) {
-                throw new IllegalStateException(
-                        "waited "
-                                + TimeUnit.NANOSECONDS.toSeconds(PATIENCE_NANOS)
-                                + " s in vain for "
-                                + what);
-            }
-            TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
-        }
     }
 }

@@ -252,8 +252,14 @@ public final class ServerProcesses implements ServerCluster {
 
     @Override
     public String digest(NodeId node) {
+        return positionedDigest(node).digest();
+    }
+
+    @Override
+    public PositionedDigest positionedDigest(NodeId node) {
         StatusReply status = client(node).status(true).join();
-        return Bytes.copyOf(status.getDigest().toByteArray()).toHex();
+        return new PositionedDigest(
+                status.getDigestPosition(), Bytes.copyOf(status.getDigest().toByteArray()).toHex());
     }
 
     @Override
