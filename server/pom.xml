@@ -16,7 +16,7 @@
 
   <properties>
     <!-- Most of its tests wait for elections. -->
-    <test.forks>3</test.forks>
+    <test.forks>4</test.forks>
   </properties>
 
   <dependencies>
