@@ -58,7 +58,7 @@ final class ServeCommand implements Callable<Integer> {
             names = "--rebuild",
             description = {
                 "Copies the state of another replica to the node before it starts. A node needs"
-                        + " this when it reports that it has diverged, or that its store is damaged.",
+                        + " this when it reports that it has diverged.",
                 "Its old state is set aside in its folder; its log stays."
             })
     private boolean rebuild;

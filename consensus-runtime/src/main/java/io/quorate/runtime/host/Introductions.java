@@ -356,9 +356,6 @@ final class Introductions {
                                 failure -> loop.onLoop(() -> notSaved(failure))));
     }
 
-    /**
-     * On a full disk the older note stays, and peers wait for their answers until there is room.
-     */
     /** Writes the note on any lane. No older one replaces the last. */
     private synchronized void write(Bytes note, boolean isLast) {
         if (!isLastWritten) {
@@ -367,6 +364,9 @@ final class Introductions {
         }
     }
 
+    /**
+     * On a full disk the older note stays, and peers wait for their answers until there is room.
+     */
     private void notSaved(Throwable failure) {
         boolean isFull =
                 failure instanceof ConsensusException known
