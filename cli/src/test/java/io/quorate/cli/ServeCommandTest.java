@@ -192,6 +192,7 @@ class ServeCommandTest {
                         "--node=1",
                         "--set=deployment.mode=standalone",
                         "--set=kv.store=file",
+                        "--set=http.listen=localhost:0",
                         "--set=server.listen=localhost:0",
                         "--set=server.data_dir=" + directory.resolve("data")));
         args.addAll(List.of(options));

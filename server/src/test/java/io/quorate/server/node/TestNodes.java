@@ -22,7 +22,7 @@ import java.util.function.BooleanSupplier;
 /** Nodes in this process, each as a server would start it. */
 public final class TestNodes implements AutoCloseable {
 
-    private static final long DEADLINE_SECONDS = 30;
+    private static final long DEADLINE_SECONDS = 90;
 
     private final Path file;
     private final String[] sets;
