@@ -36,11 +36,13 @@ final class ApplyPipeline {
 
     private final StateMachine stateMachine;
     private final Lanes lanes;
+    private final ApplyPace pace;
     private final LongConsumer onApplied;
     private final Consumer<ConsensusError> onFailure;
 
     // The loop lane's.
     private final ArrayDeque<Item> queue = new ArrayDeque<>();
+    private long queuedBytes;
     private long decided;
     private long handedOver;
     private long applied;
@@ -57,10 +59,12 @@ final class ApplyPipeline {
     ApplyPipeline(
             StateMachine stateMachine,
             Lanes lanes,
+            ApplyPace pace,
             LongConsumer onApplied,
             Consumer<ConsensusError> onFailure) {
         this.stateMachine = stateMachine;
         this.lanes = lanes;
+        this.pace = pace;
         this.onApplied = onApplied;
         this.onFailure = onFailure;
     }
@@ -98,12 +102,19 @@ final class ApplyPipeline {
         decided = position;
         if (command != null) {
             queue.addLast(new Item(new Decision(position, epoch, command), proposal));
+            queuedBytes += command.size();
         }
     }
 
-    /** Hands the next batch over, if the state machine is free. */
-    void advance() {
-        if (busy || handedOver == decided) {
+    /**
+     * Hands the next batch over, if the state machine is free.
+     *
+     * @param isAwaited whether somebody may wait for it; if not, it keeps the {@link ApplyPace}
+     */
+    void advance(boolean isAwaited) {
+        if (busy
+                || handedOver == decided
+                || (!isAwaited && pace.holds(queue.size(), queuedBytes))) {
             return;
         }
         Batch batch = nextBatch();
@@ -125,6 +136,7 @@ final class ApplyPipeline {
             bytes += item.decision().command().size();
             items.add(item);
         }
+        queuedBytes -= bytes;
         boolean all = queue.isEmpty();
         long upTo = all ? decided : items.get(items.size() - 1).decision().position();
         return new Batch(items, upTo);
@@ -161,7 +173,7 @@ final class ApplyPipeline {
                 position,
                 applied);
         while (!queue.isEmpty() && queue.getFirst().decision().position() <= position) {
-            queue.removeFirst();
+            queuedBytes -= queue.removeFirst().decision().command().size();
         }
         decided = Math.max(decided, position);
         handedOver = Math.max(handedOver, position);

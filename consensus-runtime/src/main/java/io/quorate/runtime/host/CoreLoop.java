@@ -88,6 +88,7 @@ final class CoreLoop<M> implements Loop<M> {
                 new ApplyPipeline(
                         context.stateMachine(),
                         lanes,
+                        new ApplyPace(lanes, action -> putAndWork(action::run)),
                         position -> putAndWork(() -> appliedTo(position)),
                         why -> onLoop(() -> stopFor(why.asException())));
         this.requests =
@@ -309,8 +310,12 @@ final class CoreLoop<M> implements Loop<M> {
         if (pipeline.batchDone(position)) {
             requests.applied(position);
         }
-        pipeline.advance();
+        advancePipeline();
         step(new Input.Applied<>(position));
+    }
+
+    private void advancePipeline() {
+        pipeline.advance(board.core().leading() || !requests.isEmpty());
     }
 
     private void take(Envelope envelope) {
@@ -394,7 +399,7 @@ final class CoreLoop<M> implements Loop<M> {
         effects.loads.forEach(log::load);
         snapshots.flush(log.bytes());
         log.release(effects.releaseBelow);
-        pipeline.advance();
+        advancePipeline();
         board.refresh(!effects.told.isEmpty());
         board.tellAll(effects.told);
         effects.reset(log.lastLsn(), pipeline.decided());

@@ -33,6 +33,7 @@ final class ScriptedCore implements ProtocolCore<String> {
     @Nullable String brokenRule;
     long decided;
     String role = "scripted";
+    boolean leading = true;
     Optional<NodeId> leader = Optional.empty();
     long epoch = 1;
 
@@ -80,7 +81,8 @@ final class ScriptedCore implements ProtocolCore<String> {
 
     @Override
     public CoreStatus status() {
-        return new CoreStatus(role, true, leader, epoch, decided, context.initialMembers(), peers);
+        return new CoreStatus(
+                role, leading, leader, epoch, decided, context.initialMembers(), peers);
     }
 
     @Override
