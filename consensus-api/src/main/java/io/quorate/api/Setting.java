@@ -1,5 +1,6 @@
 package io.quorate.api;
 
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -66,8 +67,9 @@ public record Setting(
     }
 
     public static Setting fraction(String key, double defaultValue, String description) {
-        return new Setting(
-                key, Type.FRACTION, Double.toString(defaultValue), List.of(), 0, 1, description);
+        BigDecimal digits = BigDecimal.valueOf(defaultValue).stripTrailingZeros();
+        String text = digits.setScale(Math.max(1, digits.scale())).toPlainString();
+        return new Setting(key, Type.FRACTION, text, List.of(), 0, 1, description);
     }
 
     /** A duration, with its bounds included. */

@@ -63,7 +63,7 @@ public final class WalStorageProvider implements StorageProvider {
                         "Whether a server repairs damaged files instead of stopping."),
                 Setting.fraction(
                         SCRUB_SHARE,
-                        0.001,
+                        0.0005,
                         "The share of its time in which a server checks its files for damage; 0 for none."));
     }
 

@@ -7,7 +7,10 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 
 /**
@@ -24,6 +27,9 @@ final class FileVolume implements Volume {
     private final List<Path> written;
     private final Path file;
 
+    /** By folder, whether it is on the file's disk. A folder in use does not change its disk. */
+    private final Map<Path, Boolean> besideFile = new HashMap<>();
+
     /** A node's folder, which may be absent: then it has no size. */
     FileVolume(Path folder) {
         this.folder = folder;
@@ -36,12 +42,21 @@ final class FileVolume implements Volume {
 
     /** The folders whose file systems report their size; others report 0. */
     private List<Path> known() {
-        return written.stream().filter(path -> path.toFile().getTotalSpace() > 0).toList();
+        List<Path> known = new ArrayList<>(written);
+        known.removeIf(path -> path.toFile().getTotalSpace() == 0);
+        return known;
     }
 
     @Override
     public long sizeBytes() {
-        return known().stream().mapToLong(path -> path.toFile().getTotalSpace()).min().orElse(0);
+        long least = 0;
+        for (Path path : written) {
+            long size = path.toFile().getTotalSpace();
+            if (size > 0 && (least == 0 || size < least)) {
+                least = size;
+            }
+        }
+        return least;
     }
 
     @Override
@@ -71,12 +86,17 @@ final class FileVolume implements Volume {
     }
 
     private boolean isBesideFile(Path path) throws IOException {
-        return Files.getAttribute(path, DEVICE).equals(Files.getAttribute(folder, DEVICE));
+        Boolean isBeside = besideFile.get(path);
+        if (isBeside == null) {
+            isBeside = Files.getAttribute(path, DEVICE).equals(Files.getAttribute(folder, DEVICE));
+            besideFile.put(path, isBeside);
+        }
+        return isBeside;
     }
 
     @Override
-    public long keptBytes() throws IOException {
-        return Files.exists(file) ? Files.size(file) : 0;
+    public long keptBytes() {
+        return file.toFile().length();
     }
 
     /** Random bytes, since a file system may store others in less room. */

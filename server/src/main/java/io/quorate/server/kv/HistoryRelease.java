@@ -10,8 +10,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import org.slf4j.Logger;
@@ -38,6 +40,7 @@ public final class HistoryRelease implements AutoCloseable {
     private final IntSupplier outdated;
     private final BooleanSupplier leads;
     private final ScheduledExecutorService thread;
+    private final AtomicBoolean scheduled = new AtomicBoolean();
     private volatile boolean closed;
 
     /**
@@ -54,10 +57,29 @@ public final class HistoryRelease implements AutoCloseable {
                 Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("history-release"));
     }
 
-    /** Begins to check whether any are left. */
+    /** Checks whether any are left: after changes, and again until none are. */
     public void start() {
-        thread.scheduleWithFixedDelay(
-                this::tryToRun, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+        database.addChangeListener(this::schedule);
+        schedule();
+    }
+
+    private void schedule() {
+        if (scheduled.get() || !scheduled.compareAndSet(false, true)) {
+            return;
+        }
+        try {
+            thread.schedule(this::check, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+        } catch (RejectedExecutionException e) {
+            LOG.debug("the node ends", e);
+        }
+    }
+
+    private void check() {
+        scheduled.set(false);
+        tryToRun();
+        if (outdated.getAsInt() > 0) {
+            schedule();
+        }
     }
 
     private void tryToRun() {

@@ -47,6 +47,9 @@ public final class NodePrograms implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodePrograms.class);
     private static final long ROUND_MILLIS = 250;
 
+    /** The time between two rounds once all peers have answered. */
+    private static final long SETTLED_ROUND_MILLIS = 1_000;
+
     /** A call waits so long for members and clocks that this node has not heard yet. */
     private static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(1_500);
 
@@ -105,13 +108,15 @@ public final class NodePrograms implements AutoCloseable {
                                         payload));
         ProgramExchange exchange = new ProgramExchange(sender, own, members);
         transport.listen(group, exchange);
-        thread.scheduleWithFixedDelay(
-                () -> {
-                    exchange.ask(transport.links());
-                    logComplaint();
-                },
-                0,
-                ROUND_MILLIS,
+        thread.execute(() -> round(exchange, transport));
+    }
+
+    private void round(ProgramExchange exchange, Transport transport) {
+        boolean isSettled = exchange.ask(transport.links());
+        logComplaint();
+        thread.schedule(
+                () -> round(exchange, transport),
+                isSettled ? SETTLED_ROUND_MILLIS : ROUND_MILLIS,
                 TimeUnit.MILLISECONDS);
     }
 

@@ -59,16 +59,24 @@ final class ProgramExchange implements EnvelopeListener {
         this.own = Bytes.wrap(own.addTo(StatusReply.newBuilder()).build().toByteArray());
     }
 
-    /** Asks the connected peers that have not answered. */
-    void ask(List<PeerLink> links) {
+    /**
+     * Asks the connected peers that have not answered.
+     *
+     * @return whether there are peers, and all are connected and have answered
+     */
+    boolean ask(List<PeerLink> links) {
+        boolean isSettled = !links.isEmpty();
         for (PeerLink link : links) {
+            isSettled &= link.connected();
             if (link.connected() && owesAnswer(link)) {
+                isSettled = false;
                 sender.send(link.peer(), QUESTION, own);
             } else if (!link.connected() && members.runsOldBuild(link.peer())) {
                 // Lost messages look the same, and a peer that is down cannot correct that.
                 members.forget(link.peer());
             }
         }
+        return isSettled;
     }
 
     private synchronized boolean owesAnswer(PeerLink link) {

@@ -6,8 +6,11 @@ import io.quorate.api.Bytes;
 import io.quorate.kv.KvLimits;
 import io.quorate.kv.state.KeptWindow;
 import io.quorate.kv.state.VersionedStore;
+import io.quorate.server.node.TestNodes;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -59,6 +62,34 @@ class HistoryReleaseTest {
         assertThat(store.outdated()).isZero();
         assertThat(store.stats().historyVersions()).isLessThan(20);
         assertThat(store.stats().historyBytes()).isLessThanOrEqualTo(1 << 20);
+    }
+
+    @Test
+    void changesAfterAQuietTimeStartAnotherCheck() {
+        AtomicInteger looks = new AtomicInteger();
+        IntSupplier outdated =
+                () -> {
+                    int left = store.outdated();
+                    looks.incrementAndGet();
+                    return left;
+                };
+        try (HistoryRelease release = new HistoryRelease(database, outdated, () -> false)) {
+            release.start();
+            TestNodes.await(() -> looks.get() >= 2);
+            write(1, 1);
+            TestNodes.await(() -> looks.get() > 2);
+        }
+    }
+
+    @Test
+    void aNewLeaderDeletesWhatWasLeftWithoutFurtherWrites() {
+        leaveManyOutdated();
+        AtomicInteger asked = new AtomicInteger();
+        try (HistoryRelease release =
+                new HistoryRelease(database, store::outdated, () -> asked.incrementAndGet() > 1)) {
+            release.start();
+            TestNodes.await(() -> store.outdated() == 0);
+        }
     }
 
     @Test
