@@ -118,13 +118,20 @@ final class Decay {
                 node,
                 name ->
                         name.matches("manifest|note-[0-9]+|snapshot-[0-9a-f-]+")
-                                && (isSound || !name.startsWith("snapshot")),
+                                && (!name.startsWith("snapshot")
+                                        || (isSound && !hasLostHeaderCopy(node, name))),
                 Harm.values());
         if (losesData && random.chance(0.3)) {
             world.stats.count(Metric.STATES_LOST);
             node.say("loses its state");
             node.setState(MachineState.EMPTY);
         }
+    }
+
+    /** A failed write may have left a snapshot without the copy that its repair needs. */
+    private boolean hasLostHeaderCopy(SimNode<?> node, String snapshot) {
+        String group = snapshot.substring(snapshot.indexOf('-') + 1, snapshot.lastIndexOf('-'));
+        return cluster.disksFail() && !node.disk().names().contains("copy-of-header-" + group);
     }
 
     /**
