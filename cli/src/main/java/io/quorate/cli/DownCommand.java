@@ -9,7 +9,6 @@ import io.quorate.cli.command.UsageException;
 import io.quorate.cli.local.ClusterFolder;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientConfig;
-import io.quorate.server.config.Config;
 import io.quorate.server.json.Json;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -81,9 +80,23 @@ final class DownCommand implements Callable<Integer> {
             throw new UsageException("there is no cluster in " + folder.path());
         }
         Duration patience = patience();
-        // Warnings are for the start of a cluster.
-        Config config = FolderOption.config(folder, new PrintWriter(Writer.nullWriter()));
-        return folder.exclusively(() -> down(folder, FolderOption.asked(config), patience));
+        TreeMap<NodeId, KvClientConfig> endpoints = endpoints(folder);
+        return folder.exclusively(() -> down(folder, endpoints, patience));
+    }
+
+    /** Only the search for the leader needs the config, so its mistakes prevent nothing else. */
+    private TreeMap<NodeId, KvClientConfig> endpoints(ClusterFolder folder) {
+        try {
+            // Warnings are for the start of a cluster.
+            return FolderOption.asked(
+                    FolderOption.config(folder, new PrintWriter(Writer.nullWriter())));
+        } catch (UsageException e) {
+            if (only.equals(LEADER)) {
+                throw e;
+            }
+            spec.commandLine().getErr().println("warning: " + e.getMessage());
+            return new TreeMap<>();
+        }
     }
 
     private Duration patience() {
@@ -99,7 +112,7 @@ final class DownCommand implements Callable<Integer> {
             throws IOException, InterruptedException {
         TreeMap<NodeId, ProcessHandle> running = new TreeMap<>();
         List<String> problems = new ArrayList<>();
-        for (NodeId node : chosen(endpoints)) {
+        for (NodeId node : chosen(folder, endpoints)) {
             try {
                 Optional<ProcessHandle> process = folder.process(node);
                 if (process.isPresent()) {
@@ -157,16 +170,16 @@ final class DownCommand implements Callable<Integer> {
         }
     }
 
-    private List<NodeId> chosen(TreeMap<NodeId, KvClientConfig> endpoints)
-            throws InterruptedException {
+    private List<NodeId> chosen(ClusterFolder folder, TreeMap<NodeId, KvClientConfig> endpoints)
+            throws IOException, InterruptedException {
         if (only.isEmpty()) {
-            return List.copyOf(endpoints.keySet());
+            return folder.started();
         }
         if (only.equals(LEADER)) {
             return List.of(leader(endpoints));
         }
         NodeId node = OptionValues.node(only);
-        if (!endpoints.containsKey(node)) {
+        if (!endpoints.isEmpty() && !endpoints.containsKey(node) && !folder.wasStarted(node)) {
             throw new UsageException("node " + node + " is not in the config");
         }
         return List.of(node);

@@ -14,6 +14,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Clusters of background processes of which a node is not as it should be. */
 @Timeout(300)
@@ -113,6 +115,24 @@ class UpCommandTest {
         } finally {
             server.destroyForcibly();
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"id = one, true", "id = 7, false"})
+    void downStopsANodeWhateverTheConfigSaysNow(String edited, boolean isMistake)
+            throws IOException {
+        init(1);
+        Cli up = Cli.run("up", "--dir", folder);
+        assertThat(up.exit()).as(up.err()).isZero();
+        long pid = Long.parseLong(Files.readAllLines(Path.of(folder, "run", "node-1.pid")).get(0));
+        Path config = Path.of(folder, "quorate.toml");
+        Files.writeString(config, Files.readString(config).replace("id = 1", edited));
+
+        Cli down = Cli.run("down", "--dir", folder);
+
+        assertThat(down.exit()).as(down.err()).isZero();
+        assertThat(down.lines()).last().asString().matches("1 +" + pid + " +stopped");
+        assertThat(down.err().contains("in the config")).as(down.err()).isEqualTo(isMistake);
     }
 
     @Test

@@ -13,6 +13,9 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A folder with the config of a cluster whose nodes run as background processes of this machine.
@@ -39,6 +42,8 @@ public final class ClusterFolder {
 
     /** The folder that commands create and use by default. */
     public static final Path AT_HAND = Path.of("quorate-cluster");
+
+    private static final Pattern PID_FILE = Pattern.compile("node-([1-9][0-9]*)[.]pid");
 
     private final Path folder;
 
@@ -156,6 +161,17 @@ public final class ClusterFolder {
     /** Whether {@link #start} was called for a node, and {@link #stop} was not since. */
     public boolean wasStarted(NodeId node) {
         return pidFile(node).exists();
+    }
+
+    /** The nodes that {@link #wasStarted were started}, in order, whatever the config lists now. */
+    public List<NodeId> started() throws IOException {
+        try (Stream<Path> files = Files.list(run())) {
+            return files.map(file -> PID_FILE.matcher(file.getFileName().toString()))
+                    .filter(Matcher::matches)
+                    .map(name -> NodeId.parse(name.group(1)))
+                    .sorted()
+                    .toList();
+        }
     }
 
     /** The process of a node, if it runs. */
