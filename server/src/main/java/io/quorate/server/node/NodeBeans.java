@@ -38,13 +38,12 @@ final class NodeBeans {
                         stop);
     }
 
+    /** A leader does not hand over first: meanwhile, its damaged log would count in quorums. */
     private static void withdraw(ApplicationContext parts) {
         if (parts.getBean(KvDatabase.class) instanceof ReplicatedDatabase replicated) {
             // With this error, clients try another node.
             replicated.refuse(new ConsensusError.Closed());
         }
-        Handover.from(
-                parts.getBean(NodeConfig.class).self(), parts.getBean(SwitchableEngine.class));
         parts.getBean(Transport.class).close();
     }
 
