@@ -115,12 +115,20 @@ final class OutlineFiles {
                     written.sync();
                 }
             } catch (DiskFullException e) {
-                // No later sync would write the same bytes, so the scrub begins another file.
-                remove(segment);
+                removeUnsyncable(segment);
             }
         }
         if (!segments.isEmpty()) {
             disk.sync();
+        }
+    }
+
+    /** No later sync would write the same bytes, so the scrub begins another file. */
+    private void removeUnsyncable(long segment) throws IOException {
+        try {
+            remove(segment);
+        } catch (FileSystemException e) {
+            throw new IOException(name(segment) + " can be neither synced nor removed", e);
         }
     }
 

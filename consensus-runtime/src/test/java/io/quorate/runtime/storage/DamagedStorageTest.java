@@ -198,6 +198,14 @@ class DamagedStorageTest {
     }
 
     @Test
+    void aFailedSyncOfOutlinesThatCannotBeRemovedIsNotLeftForLater() throws IOException {
+        RepairableStorage storage = written();
+        append(storage.storage(), Bytes.utf8("4:d"));
+        disk.lacksRoomForMetadata = true;
+        assertThatThrownBy(storage::syncOutlines).hasMessageContaining("neither synced nor");
+    }
+
+    @Test
     void everyUnreadableSectorOfAClosedLogIsRepaired() throws IOException {
         written().storage().close();
         for (int sector = 1; sector <= 6; sector++) {

@@ -66,6 +66,9 @@ public final class TestDisk implements Disk {
     /** Whether the process has too many open files. */
     boolean lacksDescriptors;
 
+    /** Whether even a sync and a removal need room, and there is none. */
+    boolean lacksRoomForMetadata;
+
     /** Whether bytes that are written over need room too. */
     boolean copiesOnWrite;
 
@@ -252,6 +255,9 @@ public final class TestDisk implements Disk {
     @Override
     public void remove(String name) throws IOException {
         enter();
+        if (lacksRoomForMetadata) {
+            throw new FileSystemException(name, null, "No space left on device");
+        }
         names.remove(name);
         unsyncedNames.add(new TreeMap<>(names));
     }
@@ -331,6 +337,9 @@ public final class TestDisk implements Disk {
         /** The bytes of a failed sync can be read, and no later sync makes them durable. */
         @Override
         public void sync() throws IOException {
+            if (lacksRoomForMetadata) {
+                throw new DiskFullException("no room for a sync");
+            }
             try {
                 enterWrite();
                 syncs++;
