@@ -2,6 +2,7 @@ package io.quorate.server.kv;
 
 import io.quorate.kv.KvCommand;
 import io.quorate.kv.KvDatabase;
+import io.quorate.kv.protocol.SharedTask;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.server.thread.DaemonThreads;
 import java.util.ArrayList;
@@ -13,7 +14,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import org.slf4j.Logger;
@@ -40,7 +40,7 @@ public final class HistoryRelease implements AutoCloseable {
     private final IntSupplier outdated;
     private final BooleanSupplier leads;
     private final ScheduledExecutorService thread;
-    private final AtomicBoolean scheduled = new AtomicBoolean();
+    private final SharedTask check = new SharedTask(task -> false, this::later, this::check);
     private volatile boolean closed;
 
     /**
@@ -59,26 +59,22 @@ public final class HistoryRelease implements AutoCloseable {
 
     /** Checks whether any are left: after changes, and again until none are. */
     public void start() {
-        database.addChangeListener(this::schedule);
-        schedule();
+        database.addChangeListener(check::request);
+        check.request();
     }
 
-    private void schedule() {
-        if (scheduled.get() || !scheduled.compareAndSet(false, true)) {
-            return;
-        }
+    private void later(Runnable task) {
         try {
-            thread.schedule(this::check, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+            thread.schedule(task, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {
             LOG.debug("the node ends", e);
         }
     }
 
     private void check() {
-        scheduled.set(false);
         tryToRun();
         if (outdated.getAsInt() > 0) {
-            schedule();
+            check.request();
         }
     }
 
