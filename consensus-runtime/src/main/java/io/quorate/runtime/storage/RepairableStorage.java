@@ -66,7 +66,7 @@ public final class RepairableStorage implements Holdings {
             Consumer<String> repaired) {
         Disk disk = new RereadingDisk(files);
         RedundantFiles redundancy = new RedundantFiles(disk, formats, repaired);
-        WalLanes lanes = new WalLanes(lane, lane, lane);
+        WalLanes lanes = WalLanes.of(lane);
         return new RepairableStorage(
                 disk,
                 WalStorage.open(disk, context, lanes, opening, redundancy, () -> {}),

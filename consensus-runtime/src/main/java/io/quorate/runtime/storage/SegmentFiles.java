@@ -194,6 +194,13 @@ final class SegmentFiles implements AutoCloseable {
         }
     }
 
+    /** Gives back the space of the files that wait to be reused. */
+    synchronized void removeRetired() throws IOException {
+        while (!closed && !retired.isEmpty()) {
+            disk.remove(retired.remove());
+        }
+    }
+
     @Override
     public synchronized void close() throws IOException {
         if (closed) {

@@ -38,6 +38,7 @@ public final class WalStorage implements Storage {
     private final SegmentFiles files;
     private final CommitLane lane;
     private final Executor filesLane;
+    private final IdleWatch idleWatch;
     private final int recordBytesMax;
     private final Disk disk;
     private final UUID incarnation;
@@ -74,6 +75,8 @@ public final class WalStorage implements Storage {
         this.groups = opened.groups();
         this.snapshots = opened.snapshots();
         this.filesLane = lanes.files();
+        this.idleWatch =
+                new IdleWatch(lanes.filesLater(), () -> inBackground(files::removeRetired));
         this.recordBytesMax =
                 WalFormat.recordBytesMax(WalStorageProvider.segmentBytes(context.settings()));
         this.lane =
@@ -105,13 +108,7 @@ public final class WalStorage implements Storage {
      */
     public static WalStorage open(
             Disk disk, StorageContext context, Executor walLane, UUID opening) {
-        return open(
-                disk,
-                context,
-                new WalLanes(walLane, walLane, walLane),
-                opening,
-                Redundancy.NONE,
-                () -> {});
+        return open(disk, context, WalLanes.of(walLane), opening, Redundancy.NONE, () -> {});
     }
 
     /**
@@ -250,6 +247,7 @@ public final class WalStorage implements Storage {
     }
 
     private void afterCommit() {
+        idleWatch.onCommit();
         RuntimeException thrown = null;
         for (WalLog log : openLogs()) {
             try {
@@ -309,6 +307,7 @@ public final class WalStorage implements Storage {
         }
         try {
             files.removeBefore(needed, released);
+            idleWatch.begin();
         } catch (DiskFullException e) {
             reclaimDue = true;
         }

@@ -16,6 +16,8 @@ final class WalThreads {
     /** The time between two checks for room on a full disk. */
     private static final long PAUSE_MILLIS = 100;
 
+    private static final long IDLE_SECONDS = 5;
+
     private final ThreadPoolExecutor commit;
     private final ThreadPoolExecutor files;
     private final Closeable held;
@@ -51,7 +53,8 @@ final class WalThreads {
         return new WalLanes(
                 commit,
                 CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS, commit),
-                files);
+                files,
+                CompletableFuture.delayedExecutor(IDLE_SECONDS, TimeUnit.SECONDS, files));
     }
 
     /**

@@ -77,6 +77,21 @@ class WalRecyclingTest {
     }
 
     @Test
+    void filesWaitForReuseOnlyUntilTheLogIsIdle() {
+        TestDisk disk = new TestDisk();
+        WalNode node = liveLong(disk);
+        node.log(0).log.release(ROUNDS + 1);
+        node.run().passTime().run();
+        assertThat(WalReleaseTest.files(disk))
+                .hasSizeGreaterThan(WalReleaseTest.segments(disk).size());
+
+        node.passTime().run();
+        assertThat(WalReleaseTest.files(disk)).isEqualTo(WalReleaseTest.segments(disk));
+        round(node, ROUNDS);
+        assertThat(WalNode.open(disk.copy()).log(0).log.lastLsn()).isEqualTo(ROUNDS + 1);
+    }
+
+    @Test
     void aCleanCloseLeavesNoFileThatIsGivenUp() {
         TestDisk disk = new TestDisk();
         liveLong(disk).storage.close();

@@ -1,0 +1,43 @@
+package io.quorate.runtime.storage;
+
+import java.util.concurrent.Executor;
+
+/** Runs an action once a log has committed nothing for a whole period. */
+final class IdleWatch {
+
+    private final Executor afterPeriod;
+    private final Runnable action;
+    private volatile boolean hasCommitted;
+    private boolean isWatching;
+
+    /**
+     * @param afterPeriod runs each task one period later, on the lane that calls {@link #begin}
+     */
+    IdleWatch(Executor afterPeriod, Runnable action) {
+        this.afterPeriod = afterPeriod;
+        this.action = action;
+    }
+
+    /** Any thread. */
+    void onCommit() {
+        hasCommitted = true;
+    }
+
+    /** Waits for the next idle period, unless it does so already. */
+    void begin() {
+        if (!isWatching) {
+            isWatching = true;
+            hasCommitted = false;
+            afterPeriod.execute(this::periodEnded);
+        }
+    }
+
+    private void periodEnded() {
+        isWatching = false;
+        if (hasCommitted) {
+            begin();
+        } else {
+            action.run();
+        }
+    }
+}
