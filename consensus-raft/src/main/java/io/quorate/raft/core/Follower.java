@@ -112,17 +112,36 @@ final class Follower implements Role {
         node.commitTo(Math.min(append.leaderCommit(), verified), effects);
         long match = Math.max(verified, node.commitIndex());
         check(match <= log.lastIndex(), "confirms entry %d of %d", match, log.lastIndex());
-        new AppendEntriesReply(
-                        node.term(),
-                        true,
-                        prev,
-                        match,
-                        0,
-                        0,
-                        append.session(),
-                        append.sequence(),
-                        node.leasePromise().millis())
-                .sendTo(from, effects);
+        if (append.entries().isEmpty() && isBehindSlowSync()) {
+            effects.send(from, confirmation(append, Math.min(match, log.durableIndex())));
+        }
+        confirmation(append, match).sendTo(from, effects);
+    }
+
+    /**
+     * Whether replies wait so long for the disk that the leader could take this node for lost. A
+     * heartbeat is then also answered at once, with what is durable already. A disk that has
+     * stalled for good does not keep a leader in office.
+     */
+    private boolean isBehindSlowSync() {
+        RaftConfig.Timing timing = node.config().timing();
+        int stalled = node.journal().stalledTicks();
+        return stalled >= timing.heartbeatTicks()
+                && stalled <= timing.stallTicks()
+                && node.terms().isDurable();
+    }
+
+    private AppendEntriesReply confirmation(AppendEntries append, long match) {
+        return new AppendEntriesReply(
+                node.term(),
+                true,
+                append.prevLogIndex(),
+                match,
+                0,
+                0,
+                append.session(),
+                append.sequence(),
+                node.leasePromise().millis());
     }
 
     /** A committed entry is the same on every node, so the leader must have it too. */

@@ -151,7 +151,8 @@ public sealed interface RaftMessage {
     }
 
     /**
-     * Answers {@link AppendEntries}.
+     * Answers {@link AppendEntries}. One that confirms only durable entries in a durable term may
+     * also leave at once.
      *
      * @param success whether the logs matched
      * @param prevLogIndex that of the request

@@ -18,6 +18,7 @@ final class Terms {
     private HardState checked = HardState.NONE;
     private HardState written = HardState.NONE;
     private long writtenLsn;
+    private long changedLsn;
 
     Terms(Journal journal) {
         this.journal = journal;
@@ -84,7 +85,15 @@ final class Terms {
                 state.life(),
                 current());
         writtenLsn = journal.write(Records.hardState(state), effects);
+        if (!state.equals(written)) {
+            changedLsn = writtenLsn;
+        }
         written = state;
+    }
+
+    /** Whether a crash would keep the current term and vote. */
+    boolean isDurable() {
+        return journal.isDurable(changedLsn);
     }
 
     /** The record from which a restarted node learns its term and vote. */

@@ -1,0 +1,58 @@
+package io.quorate.raft.core;
+
+import static io.quorate.raft.core.TestNode.HEARTBEAT;
+import static io.quorate.raft.core.TestNode.append;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.raft.core.RaftMessage.AppendEntries;
+import io.quorate.raft.core.RaftMessage.AppendEntriesReply;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** A follower whose sync takes long stays in touch with its leader. */
+class SlowSyncTest {
+
+    private static final AppendEntries AFTER_ENTRY_2 = append(1, 2, 1, 1);
+
+    /** Entry 1 is durable, and entry 2 is not. */
+    private static TestNode syncing() {
+        return TestNode.of(3).following(2, 1, 1, 1).receive(2, append(1, 1, 1, 1, 1));
+    }
+
+    /** The indexes that the node confirms at once, after one more interval and a heartbeat. */
+    private static List<Long> confirmedAtOnce(TestNode node, AppendEntries heartbeat) {
+        return node.tick(HEARTBEAT).forget().receive(2, heartbeat).effects.sent.stream()
+                .filter(sent -> !sent.whenDurable())
+                .map(sent -> ((AppendEntriesReply) sent.message()).matchIndex())
+                .toList();
+    }
+
+    @Test
+    void aHeartbeatIsAnsweredAtOnceWithTheDurableEntriesOnly() {
+        TestNode node = syncing();
+        assertThat(confirmedAtOnce(node, AFTER_ENTRY_2)).containsExactly(1L);
+        assertThat(node.lastSent(AppendEntriesReply.class).matchIndex()).isEqualTo(2);
+    }
+
+    @Test
+    void durableEntriesThatTheHeartbeatHasNotMatchedAreNotConfirmed() {
+        TestNode node = TestNode.of(3).following(2, 1, 0, 1, 1).receive(2, append(1, 2, 1, 0, 1));
+        assertThat(confirmedAtOnce(node, append(1, 1, 1, 0))).containsExactly(1L);
+    }
+
+    @Test
+    void nothingLeavesInATermThatIsNotDurable() {
+        assertThat(confirmedAtOnce(syncing(), append(2, 2, 1, 1))).isEmpty();
+    }
+
+    @Test
+    void aDiskThatHasStalledForGoodSilencesTheNode() {
+        TestNode node = syncing();
+        for (int ticks = HEARTBEAT;
+                ticks <= node.raft.config().timing().stallTicks();
+                ticks += HEARTBEAT) {
+            assertThat(confirmedAtOnce(node, AFTER_ENTRY_2)).containsExactly(1L);
+        }
+        assertThat(confirmedAtOnce(node, AFTER_ENTRY_2)).isEmpty();
+    }
+}
