@@ -43,7 +43,8 @@ public sealed interface ReadMode {
     }
 
     /**
-     * The state that this node has applied, if it heard from the leader recently enough.
+     * The state that this node has applied, if it heard from the leader recently enough. Otherwise
+     * the read is refused, unless the engine can confirm the state with the leader.
      *
      * @param bound how long ago the last contact may have been, up to 100 years; more is refused
      */

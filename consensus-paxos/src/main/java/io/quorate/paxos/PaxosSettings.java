@@ -37,7 +37,8 @@ final class PaxosSettings {
                         Duration.ofMillis(100),
                         Duration.ofMillis(5),
                         Duration.ofSeconds(10),
-                        "The longest time between two messages of a leader."),
+                        "How often a leader sends a heartbeat; half as often after 20 idle election"
+                                + " timeouts, if one covers five heartbeats."),
                 Setting.duration(
                         ELECTION,
                         Duration.ofMillis(500),

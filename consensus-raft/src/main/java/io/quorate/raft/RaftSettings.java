@@ -39,7 +39,12 @@ final class RaftSettings {
 
     static List<Setting> all() {
         return List.of(
-                duration(HEARTBEAT, 100, 5, 10_000, "How often a leader sends a heartbeat."),
+                duration(
+                        HEARTBEAT,
+                        100,
+                        5,
+                        10_000,
+                        "How often a leader sends a heartbeat; half as often after 20 idle election timeouts."),
                 duration(
                         ELECTION_MIN,
                         500,

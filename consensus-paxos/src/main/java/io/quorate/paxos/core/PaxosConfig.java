@@ -5,7 +5,7 @@ import io.quorate.runtime.core.Priority;
 /**
  * How a core behaves. Times are in ticks.
  *
- * @param heartbeatTicks the longest time between two messages of a leader
+ * @param heartbeatTicks the longest time between two messages of a leader that is not idle
  * @param electionTicks a node tries to lead after a silence of once to twice this
  * @param quorum the kind of quorums, see {@link Quorums#of}
  * @param window how many slots a leader has open at most

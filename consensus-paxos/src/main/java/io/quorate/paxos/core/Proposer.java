@@ -6,6 +6,7 @@ import io.quorate.api.NodeId;
 import io.quorate.paxos.core.PaxosMessage.Accepted;
 import io.quorate.paxos.core.PaxosMessage.LeadNow;
 import io.quorate.runtime.Effects;
+import io.quorate.runtime.core.HeartbeatPace;
 
 /**
  * The work of this node while it leads: it proposes, keeps the others informed, and notices when it
@@ -19,6 +20,7 @@ final class Proposer {
     private final PriorityTakeover takeover;
     private final MemberChange memberChange;
     private final Reads reads;
+    private final HeartbeatPace pace;
 
     /** When to prepare again, since a voter has promised a higher ballot; 0 if none has. */
     private long prepareAgainAt;
@@ -45,6 +47,9 @@ final class Proposer {
         this.takeover = takeover;
         this.memberChange = memberChange;
         this.reads = reads;
+        this.pace =
+                new HeartbeatPace(node.config().heartbeatTicks(), node.config().electionTicks());
+        pace.busy(node.clock().now());
     }
 
     Leadership leadership() {
@@ -122,7 +127,7 @@ final class Proposer {
 
     void onTick(Effects<PaxosMessage> effects) {
         long now = node.clock().now();
-        int heartbeat = node.config().heartbeatTicks();
+        int heartbeat = pace.intervalTicks(now);
         if (now % heartbeat == 0) {
             leadership.heartbeat(effects);
             leadership.resend(now, heartbeat, effects);
@@ -138,12 +143,23 @@ final class Proposer {
 
     /** How many of the next ticks do nothing, if no message comes. */
     long quietTicks() {
-        boolean waits =
-                willPrepareAgain()
-                        || leadership.chosenNext().isPresent()
-                        || memberChange.isRunning();
-        int heartbeat = node.config().heartbeatTicks();
-        return waits ? 0 : heartbeat - 1 - node.clock().now() % heartbeat;
+        long now = node.clock().now();
+        int heartbeat = pace.intervalTicks(now);
+        return isChanging() ? 0 : heartbeat - 1 - now % heartbeat;
+    }
+
+    /** Whether the ballot or the members are about to change. */
+    private boolean isChanging() {
+        return willPrepareAgain()
+                || leadership.chosenNext().isPresent()
+                || memberChange.isRunning();
+    }
+
+    private boolean hasWork() {
+        return isChanging()
+                || transfer.isRunning()
+                || !leadership.isSettled()
+                || !leadership.reads().isEmpty();
     }
 
     /**
@@ -210,6 +226,9 @@ final class Proposer {
         memberChange.advance(leadership, learner.decided(), node.clock().now(), effects);
         leadership.proposedNext().ifPresent(next -> node.configurations().hear(next, effects));
         assign(effects);
+        if (hasWork()) {
+            pace.busy(node.clock().now());
+        }
         leadership.startReads(learner.decided());
         leadership.flush(node.acceptor(), effects);
         leadership.countOwn(node.acceptor());

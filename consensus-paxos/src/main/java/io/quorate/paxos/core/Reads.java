@@ -9,6 +9,7 @@ import io.quorate.paxos.core.PaxosMessage.QuorumReadReply;
 import io.quorate.paxos.core.PaxosMessage.ReadIndex;
 import io.quorate.paxos.core.PaxosMessage.ReadIndexReply;
 import io.quorate.runtime.Effects;
+import io.quorate.runtime.core.HeartbeatPace;
 import io.quorate.runtime.core.LeasePromise;
 import java.time.Duration;
 import java.util.List;
@@ -137,17 +138,21 @@ final class Reads {
     }
 
     private void readStale(long id, ReadMode.Stale stale, Effects<PaxosMessage> effects) {
-        Leadership leading = leader.own().orElse(null);
-        long ticks = stale.bound().dividedBy(tick);
-        boolean fresh =
-                leading != null
-                        ? leading.reachesQuorum(clock.now(), ticks)
-                        : leader.id().isPresent() && leader.silence() <= ticks;
-        if (fresh) {
+        if (hadContactWithin(stale.bound().dividedBy(tick))) {
             effects.releaseRead(id, node.learner().applied());
+        } else if (hadContactWithin(HeartbeatPace.idleSilenceTicks(config.heartbeatTicks()))) {
+            readFromLeader(id, effects);
         } else {
             effects.refuse(id, leader.notLeader());
         }
+    }
+
+    /** Whether this node has heard from the leader, or as the leader from a quorum. */
+    private boolean hadContactWithin(long ticks) {
+        Leadership leading = leader.own().orElse(null);
+        return leading != null
+                ? leading.reachesQuorum(clock.now(), ticks)
+                : leader.id().isPresent() && leader.silence() <= ticks;
     }
 
     void tick(Effects<PaxosMessage> effects) {

@@ -231,6 +231,7 @@ public final class SearchedPaxos implements SearchedProtocol<PaxosMessage, Paxos
         return fieldName.equals("now")
                 || fieldName.equals("ticks")
                 || fieldName.endsWith("At")
+                || fieldName.endsWith("Tick")
                 || fieldName.endsWith("Ticks")
                 || fieldName.equals("witness");
     }

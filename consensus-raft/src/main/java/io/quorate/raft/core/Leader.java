@@ -12,6 +12,7 @@ import io.quorate.api.ReadMode;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.raft.core.RaftMessage.AppendEntriesReply;
 import io.quorate.runtime.Effects;
+import io.quorate.runtime.core.HeartbeatPace;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
@@ -31,10 +32,11 @@ final class Leader implements Role {
     private final LeasedReads leasedReads;
     private final MembershipChanger membership;
     private final LeadershipTransfer transfer;
+    private final HeartbeatPace pace;
     private final long ownTerm;
     private final long firstIndexOfTerm;
     private long uncommittedBytes;
-    private int ticksToHeartbeat;
+    private int sinceHeartbeatTicks;
 
     Leader(RaftNode node) {
         this.node = node;
@@ -44,6 +46,8 @@ final class Leader implements Role {
         this.membership = new MembershipChanger(node, this);
         this.leasedReads = new LeasedReads(node, replication);
         this.transfer = new LeadershipTransfer(node, leasedReads);
+        RaftConfig.Timing timing = node.config().timing();
+        this.pace = new HeartbeatPace(timing.heartbeatTicks(), timing.electionTicksMin());
         this.ownTerm = node.term();
         this.firstIndexOfTerm = log.lastIndex() + 1;
         long lastTerm = log.lastTerm();
@@ -58,7 +62,7 @@ final class Leader implements Role {
         replication.membersChanged();
         propose(Entry.Kind.NOOP, Bytes.EMPTY, effects);
         replication.heartbeat(effects);
-        ticksToHeartbeat = node.config().timing().heartbeatTicks();
+        pace.busy(node.now());
     }
 
     @Override
@@ -113,9 +117,9 @@ final class Leader implements Role {
             node.stepDown("its disk makes no progress", effects);
             return;
         }
-        ticksToHeartbeat--;
-        if (ticksToHeartbeat <= 0) {
-            ticksToHeartbeat = node.config().timing().heartbeatTicks();
+        sinceHeartbeatTicks++;
+        if (sinceHeartbeatTicks >= pace.intervalTicks(node.now())) {
+            sinceHeartbeatTicks = 0;
             replication.heartbeat(effects);
             transfer.heartbeat();
         }
@@ -123,8 +127,11 @@ final class Leader implements Role {
 
     @Override
     public long quietTicks() {
-        boolean waits = !reads.isEmpty() || membership.isUnderWay() || transfer.isUnderWay();
-        return waits ? 0 : ticksToHeartbeat - 1L;
+        return hasOpenRequests() ? 0 : pace.intervalTicks(node.now()) - sinceHeartbeatTicks - 1L;
+    }
+
+    private boolean hasOpenRequests() {
+        return !reads.isEmpty() || membership.isUnderWay() || transfer.isUnderWay();
     }
 
     // ---- entries ----
@@ -231,6 +238,9 @@ final class Leader implements Role {
 
     @Override
     public void batchEnded(Effects<RaftMessage> effects) {
+        if (hasOpenRequests() || node.commitIndex() < log.lastIndex()) {
+            pace.busy(node.now());
+        }
         if (reads.hasUnasked() && hasCommittedInTerm()) {
             reads.ask(node.commitIndex(), replication.nextSequence());
             confirmReads(effects);

@@ -14,6 +14,7 @@ import io.quorate.runtime.CoreFactory.CoreContext;
 import io.quorate.runtime.CoreStatus;
 import io.quorate.runtime.Effects;
 import io.quorate.runtime.ProtocolCore;
+import io.quorate.runtime.core.HeartbeatPace;
 import java.time.Duration;
 import java.util.List;
 
@@ -129,6 +130,8 @@ public final class RaftCore implements ProtocolCore<RaftMessage> {
         long age = role.leader().isPresent() ? role.silentTicks() : Long.MAX_VALUE;
         if (age <= bound.toNanos() / tick.toNanos()) {
             effects.releaseRead(id, decisions.applied());
+        } else if (age <= HeartbeatPace.idleSilenceTicks(node.config().timing().heartbeatTicks())) {
+            role.onReadRequested(id, ReadMode.LINEARIZABLE, effects);
         } else {
             effects.refuse(id, node.notLeader());
         }

@@ -167,10 +167,7 @@ public final class SearchedRaft implements SearchedProtocol<RaftMessage, RaftVie
     /** Names of what counts time end like this. */
     @Override
     public boolean isIgnored(String fieldName) {
-        return fieldName.equals("now")
-                || fieldName.endsWith("Tick")
-                || fieldName.endsWith("Ticks")
-                || fieldName.equals("ticksToHeartbeat");
+        return fieldName.equals("now") || fieldName.endsWith("Tick") || fieldName.endsWith("Ticks");
     }
 
     @Override

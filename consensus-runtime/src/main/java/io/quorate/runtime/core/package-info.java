@@ -1,7 +1,7 @@
 /**
- * The common parts of protocol cores with one leader: leases and priorities, as plain arithmetic on
- * ticks. The package has no clock, thread, input or output. Each protocol decides itself which
- * voters form a quorum.
+ * The common parts of protocol cores with one leader: heartbeats, leases and priorities, as plain
+ * arithmetic on ticks. The package has no clock, thread, input or output. Each protocol decides
+ * itself which voters form a quorum.
  */
 @NullMarked
 package io.quorate.runtime.core;
