@@ -3,10 +3,12 @@ package io.quorate.server.config;
 import io.quorate.api.Provider;
 import io.quorate.api.Setting;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -70,7 +72,7 @@ public final class ConfigReference {
         List<Setting> left = new ArrayList<>(schema.settings().values());
         Map<String, List<Setting>> parts = new LinkedHashMap<>();
         for (Part part : Part.values()) {
-            for (Provider provider : part.providers().all()) {
+            for (Provider provider : defaultFirst(part)) {
                 String prefix = part.key(provider, "");
                 List<Setting> own = startingWith(prefix, left);
                 left.removeAll(own);
@@ -94,6 +96,14 @@ public final class ConfigReference {
                     table(own);
                 });
         return page.toString();
+    }
+
+    /** The default comes first, so the others refer to its table for the settings they share. */
+    private List<? extends Provider> defaultFirst(Part part) {
+        String name = Objects.requireNonNull(schema.settings().get(part.key())).defaultValue();
+        return part.providers().all().stream()
+                .sorted(Comparator.comparing((Provider provider) -> !provider.name().equals(name)))
+                .toList();
     }
 
     private static List<Setting> startingWith(String prefix, List<Setting> settings) {
