@@ -37,8 +37,7 @@ final class PaxosSettings {
                         Duration.ofMillis(100),
                         Duration.ofMillis(5),
                         Duration.ofSeconds(10),
-                        "How often a leader sends a heartbeat; half as often after 20 idle election"
-                                + " timeouts, if one covers five heartbeats."),
+                        "How often a leader sends a heartbeat; an idle one may skip every other."),
                 Setting.duration(
                         ELECTION,
                         Duration.ofMillis(500),

@@ -44,7 +44,7 @@ final class RaftSettings {
                         100,
                         5,
                         10_000,
-                        "How often a leader sends a heartbeat; half as often after 20 idle election timeouts."),
+                        "How often a leader sends a heartbeat; an idle one may skip every other."),
                 duration(
                         ELECTION_MIN,
                         500,
@@ -63,7 +63,7 @@ final class RaftSettings {
                         5_000,
                         100,
                         600_000,
-                        "How long a leader keeps leading while its own disk makes no progress."),
+                        "How long a node keeps leading, or answering heartbeats, while its disk makes no progress."),
                 Setting.bool(
                         PRE_VOTE,
                         true,

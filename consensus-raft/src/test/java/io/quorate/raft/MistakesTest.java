@@ -20,7 +20,7 @@ class MistakesTest {
     private static final List<Path> TESTS =
             List.of(Path.of("src/test/java"), Path.of("../consensus-runtime/src/test/java"));
     private static final Pattern NAME = Pattern.compile("`(\\w+)#(\\w+)`");
-    private static final int MISTAKES = 70;
+    private static final int MISTAKES = 71;
 
     @Test
     void everyMistakeHasARowWithATest() throws IOException {

@@ -31,6 +31,7 @@ import io.quorate.runtime.CoreFactory.CoreContext;
 import io.quorate.runtime.CoreStatus;
 import io.quorate.runtime.Effects;
 import io.quorate.runtime.ProtocolCore;
+import io.quorate.runtime.core.HeartbeatPace;
 import io.quorate.runtime.core.LeasePromise;
 import java.time.Duration;
 import java.util.List;
@@ -102,6 +103,7 @@ public final class PaxosCore implements ProtocolCore<PaxosMessage>, PaxosMessage
                         leader,
                         support,
                         leasePromise,
+                        new HeartbeatPace(tick, config.heartbeatTicks(), config.electionTicks()),
                         timer,
                         preparing,
                         transfer,

@@ -65,6 +65,11 @@ final class PriorityTakeover {
         }
     }
 
+    /** Whether the next tick begins a transfer. */
+    boolean hasSuccessor() {
+        return best != null && !transfer.isKept();
+    }
+
     /** A node could take over. The highest priority by the next tick wins. */
     void onPriorityReply(NodeId from, PriorityReply reply) {
         Leadership leading = leader.own().orElse(null);

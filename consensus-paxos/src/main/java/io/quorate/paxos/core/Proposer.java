@@ -40,15 +40,15 @@ final class Proposer {
             LeadershipTransfer transfer,
             PriorityTakeover takeover,
             MemberChange memberChange,
-            Reads reads) {
+            Reads reads,
+            HeartbeatPace pace) {
         this.node = node;
         this.leadership = leadership;
         this.transfer = transfer;
         this.takeover = takeover;
         this.memberChange = memberChange;
         this.reads = reads;
-        this.pace =
-                new HeartbeatPace(node.config().heartbeatTicks(), node.config().electionTicks());
+        this.pace = pace;
         pace.busy(node.clock().now());
     }
 
@@ -148,10 +148,11 @@ final class Proposer {
         return isChanging() ? 0 : heartbeat - 1 - now % heartbeat;
     }
 
-    /** Whether the ballot or the members are about to change. */
+    /** Whether the ballot, the leader or the members are about to change. */
     private boolean isChanging() {
         return willPrepareAgain()
                 || leadership.chosenNext().isPresent()
+                || takeover.hasSuccessor()
                 || memberChange.isRunning();
     }
 

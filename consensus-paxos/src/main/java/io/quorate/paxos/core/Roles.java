@@ -13,6 +13,7 @@ import io.quorate.paxos.core.PaxosMessage.ProbeReply;
 import io.quorate.paxos.core.PaxosMessage.Promise;
 import io.quorate.paxos.core.PaxosMessage.Values;
 import io.quorate.runtime.Effects;
+import io.quorate.runtime.core.HeartbeatPace;
 import io.quorate.runtime.core.LeasePromise;
 import io.quorate.runtime.core.Priority;
 import java.util.List;
@@ -38,6 +39,7 @@ final class Roles {
     private final KnownLeader leader;
     private final Support support;
     private final LeasePromise leasePromise;
+    private final HeartbeatPace pace;
     private final ElectionTimer timer;
     private final PreparePhase preparing;
     private final LeadershipTransfer transfer;
@@ -53,6 +55,7 @@ final class Roles {
             KnownLeader leader,
             Support support,
             LeasePromise leasePromise,
+            HeartbeatPace pace,
             ElectionTimer timer,
             PreparePhase preparing,
             LeadershipTransfer transfer,
@@ -63,6 +66,7 @@ final class Roles {
         this.leader = leader;
         this.support = support;
         this.leasePromise = leasePromise;
+        this.pace = pace;
         this.timer = timer;
         this.preparing = preparing;
         this.transfer = transfer;
@@ -147,7 +151,7 @@ final class Roles {
         }
         Leadership started = new Leadership(won, node.config(), node.self(), leasePromise);
         started.enter(won, plan, now);
-        proposer = new Proposer(node, started, transfer, takeover, memberChange, reads);
+        proposer = new Proposer(node, started, transfer, takeover, memberChange, reads, pace);
         leader.becomes(started);
         transfer.leaderIs(leader.id(), "the node leads again", effects);
         node.learner().heardOf(won.base());

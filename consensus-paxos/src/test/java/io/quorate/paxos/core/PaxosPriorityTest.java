@@ -72,6 +72,7 @@ class PaxosPriorityTest {
         assertThat(confirmAll(bench, ballot, 11)).containsExactly(query, query);
         bench.receive(N2, new PriorityReply(ballot, 60)).receive(N3, new PriorityReply(ballot, 80));
         bench.receive(N2, new PriorityReply(ballot, 70));
+        assertThat(bench.core.quietTicks()).isZero();
         assertThat(told(bench.tick(1))).containsExactly(N3);
     }
 

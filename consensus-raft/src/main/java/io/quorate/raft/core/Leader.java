@@ -47,7 +47,9 @@ final class Leader implements Role {
         this.leasedReads = new LeasedReads(node, replication);
         this.transfer = new LeadershipTransfer(node, leasedReads);
         RaftConfig.Timing timing = node.config().timing();
-        this.pace = new HeartbeatPace(timing.heartbeatTicks(), timing.electionTicksMin());
+        this.pace =
+                new HeartbeatPace(
+                        node.duration(1), timing.heartbeatTicks(), timing.electionTicksMin());
         this.ownTerm = node.term();
         this.firstIndexOfTerm = log.lastIndex() + 1;
         long lastTerm = log.lastTerm();
@@ -286,16 +288,18 @@ final class Leader implements Role {
         return replication.isCloseBehind(peer, entries);
     }
 
-    /** Whether a voter has answered lately, or had no time to do so since this node leads. */
+    /** As {@link #hasAnswered}, or the voter had no time to answer since this node leads. */
     boolean isInTouch(NodeId voter) {
         return voter.equals(node.self())
-                || node.now() - replication.contactTick(voter)
-                        < node.config().timing().electionTicksMin();
+                || (node.now() - replication.contactTick(voter)
+                                < node.config().timing().electionTicksMin()
+                        && !replication.isStalled(voter));
     }
 
-    /** Whether a voter has answered this leader lately. */
+    /** Whether a voter has answered this leader lately, and stores its entries. */
     boolean hasAnswered(NodeId voter) {
-        return voter.equals(node.self()) || replication.isInContact(voter);
+        return voter.equals(node.self())
+                || (replication.isInContact(voter) && !replication.isStalled(voter));
     }
 
     /** This node is no longer a member, and that is committed (end of §6). */

@@ -36,6 +36,7 @@ final class Progress {
     private long ackedSequence;
     private long promisedSequence;
     private long contactTick;
+    private long waitsSinceTick;
     private boolean heardOf;
     private boolean waits;
 
@@ -92,6 +93,11 @@ final class Progress {
         ackedSequence = Math.max(ackedSequence, sequence);
     }
 
+    /** For how long entries have been in flight without any being confirmed. */
+    long waitedTicks(long nowTick) {
+        return inflight.isEmpty() ? 0 : nowTick - waitsSinceTick;
+    }
+
     /** Whether entries may be sent now. */
     boolean maySend(int messagesMax, long bytesMax) {
         return switch (state) {
@@ -102,8 +108,11 @@ final class Progress {
     }
 
     /** Entries up to {@code lastIndex} were sent. */
-    void sent(long lastIndex, long bytes) {
+    void sent(long lastIndex, long bytes, long nowTick) {
         if (state == State.REPLICATE && lastIndex >= nextIndex) {
+            if (inflight.isEmpty()) {
+                waitsSinceTick = nowTick;
+            }
             nextIndex = lastIndex + 1;
             inflight.addLast(new Inflight(lastIndex, bytes));
             inflightBytes += bytes;
@@ -118,6 +127,7 @@ final class Progress {
         matchIndex = Math.max(matchIndex, index);
         while (!inflight.isEmpty() && inflight.getFirst().lastIndex() <= matchIndex) {
             inflightBytes -= inflight.removeFirst().bytes();
+            waitsSinceTick = contactTick;
         }
         if (state == State.PROBE) {
             state = State.REPLICATE;

@@ -15,10 +15,11 @@ public record RaftConfig(Timing timing, Elections elections, Flow flow, Retentio
     /**
      * Intervals and timeouts.
      *
-     * @param heartbeatTicks how long a leader with nothing to send waits before a heartbeat
+     * @param heartbeatTicks the interval between heartbeats of a leader that is not idle
      * @param electionTicksMin the shortest election timeout
      * @param electionTicksMax the longest election timeout
-     * @param stallTicks how long a leader continues while its own disk makes no progress
+     * @param stallTicks how long a node leads or answers heartbeats while its disk makes no
+     *     progress
      */
     public record Timing(
             int heartbeatTicks, int electionTicksMin, int electionTicksMax, int stallTicks) {

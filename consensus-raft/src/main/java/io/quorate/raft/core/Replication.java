@@ -93,6 +93,13 @@ final class Replication {
         return progress != null && isInContact(progress);
     }
 
+    /** Whether a peer has confirmed none of its entries in flight for an election timeout. */
+    boolean isStalled(NodeId peer) {
+        Progress progress = peers.get(peer);
+        return progress != null
+                && progress.waitedTicks(node.now()) >= config.timing().electionTicksMin();
+    }
+
     private boolean isInContact(Progress progress) {
         return progress.wasHeardOf()
                 && node.now() - progress.contactTick() < config.timing().electionTicksMin();
@@ -221,7 +228,7 @@ final class Replication {
             for (Entry entry : entries) {
                 bytes += entry.size();
             }
-            progress.sent(prevIndex + entries.size(), bytes);
+            progress.sent(prevIndex + entries.size(), bytes, node.now());
         }
     }
 

@@ -46,6 +46,24 @@ class SlowSyncTest {
     }
 
     @Test
+    void aVoterThatStoresNothingDoesNotCountForAChangeOfMembers() {
+        TestNode node = TestNode.of(3).leadAndCommit().accept(3).propose(1, "x").durable();
+        for (int i = 0; i < TestNode.ELECTION_MIN; i++) {
+            AppendEntries last = node.tick(1).accept(3).lastAppendTo(2);
+            node.receive(
+                    2,
+                    new AppendEntriesReply(
+                            1, true, 2, 1, 0, 0, last.session(), last.sequence(), 0));
+        }
+        node.change(5, 0, TestNode.members(2));
+        assertThat(node.effects.refused).containsKey(5L);
+
+        node.accept(2).change(6, 0, TestNode.members(2));
+        assertThat(node.effects.refused).doesNotContainKey(6L);
+        assertThat(node.raft.configuration().isJoint()).isTrue();
+    }
+
+    @Test
     void aDiskThatHasStalledForGoodSilencesTheNode() {
         TestNode node = syncing();
         for (int ticks = HEARTBEAT;
