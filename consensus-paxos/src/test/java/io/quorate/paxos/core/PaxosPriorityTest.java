@@ -72,8 +72,17 @@ class PaxosPriorityTest {
         assertThat(confirmAll(bench, ballot, 11)).containsExactly(query, query);
         bench.receive(N2, new PriorityReply(ballot, 60)).receive(N3, new PriorityReply(ballot, 80));
         bench.receive(N2, new PriorityReply(ballot, 70));
-        assertThat(bench.core.quietTicks()).isZero();
         assertThat(told(bench.tick(1))).containsExactly(N3);
+    }
+
+    @Test
+    void aLeaderDoesNotSleepOnAChosenSuccessor() {
+        Bench bench = Bench.ofPriority(3, 50);
+        long ballot = lead(bench);
+        do {
+            bench.tick(1);
+        } while (bench.core.quietTicks() == 0);
+        assertThat(bench.receive(N3, new PriorityReply(ballot, 80)).core.quietTicks()).isZero();
     }
 
     @Test
