@@ -63,7 +63,8 @@ final class RaftSettings {
                         5_000,
                         100,
                         600_000,
-                        "How long a node keeps leading, or answering heartbeats, while its disk makes no progress."),
+                        "How long a node keeps leading, or answering heartbeats, while its disk"
+                                + " makes no progress."),
                 Setting.bool(
                         PRE_VOTE,
                         true,
