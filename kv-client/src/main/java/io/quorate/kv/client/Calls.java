@@ -30,6 +30,7 @@ final class Calls implements AutoCloseable {
 
     private static final long BACKOFF_MIN_MILLIS = 10;
     private static final long BACKOFF_MAX_MILLIS = 200;
+    private static final long RESERVE_MAX_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final Duration LEASE_MIN = Duration.ofMinutes(1);
 
     /** The behaviour of a call when it is unknown whether an attempt had an effect. */
@@ -207,6 +208,7 @@ final class Calls implements AutoCloseable {
         private final Q request;
         private final Doubt doubt;
         private final CompletableFuture<A> result = new CompletableFuture<>();
+        private final long started = System.nanoTime();
         private final long deadline;
         private int tries;
 
@@ -330,7 +332,7 @@ final class Calls implements AutoCloseable {
 
         private void goOn(Route next, long delayMillis, KvClientException error) {
             long begin = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(delayMillis);
-            if (begin - deadline >= 0) {
+            if (deadline - begin <= reserveNanos()) {
                 fail(error);
                 return;
             }
@@ -340,6 +342,16 @@ final class Calls implements AutoCloseable {
             } else {
                 later(() -> attempt(next), delayMillis, this);
             }
+        }
+
+        /**
+         * The time that a further try must have left. A write that is sent just before its deadline
+         * would turn a sure refusal into an unknown outcome.
+         */
+        private long reserveNanos() {
+            boolean isSurelyUndone = doubt != Doubt.NONE && unknown == null;
+            long tenth = Math.max(0, deadline - started) / 10;
+            return isSurelyUndone ? Math.min(RESERVE_MAX_NANOS, tenth) : 0;
         }
 
         /** The error if this was the last try. The answer of a node says more than a silence. */

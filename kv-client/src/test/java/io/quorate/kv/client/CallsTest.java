@@ -189,6 +189,23 @@ class CallsTest {
         }
     }
 
+    @Test
+    void refusedWriteIsNotSentAgainJustBeforeItsDeadline() {
+        try (ScriptedNode node = new ScriptedNode("late:1", sink -> {});
+                ScriptedNode leader = new ScriptedNode("late:2", sink -> {});
+                Calls calls = calls(node.address(), Duration.ofSeconds(1))) {
+            node.refusalDelayMillis = 900;
+            node.refusal = ledBy(leader.address());
+            CompletableFuture<ReadVersionReply> write =
+                    calls.write(KvMethod.READ_VERSION, ReadVersionRequest.getDefaultInstance());
+            assertThatThrownBy(() -> write.get(50, TimeUnit.SECONDS))
+                    .cause()
+                    .isInstanceOf(KvClientException.class)
+                    .hasMessage("ask another");
+            assertThat(leader.versions).hasValue(0);
+        }
+    }
+
     /** As after a leader has taken a command that is too large for the next one. */
     @Test
     void limitOfANodeSettlesNoEarlierTry() {

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +42,8 @@ final class ScriptedNode implements AutoCloseable {
 
     /** The answer to a request for a version; null for version 7. */
     volatile @Nullable KvFailure refusal;
+
+    volatile long refusalDelayMillis;
 
     /** Whether it forwards a request for a version instead of refusing it, if it may. */
     volatile boolean forwards;
@@ -80,7 +83,17 @@ final class ScriptedNode implements AutoCloseable {
         return failure == null
                 ? CompletableFuture.completedFuture(
                         ReadVersionReply.newBuilder().setVersion(7).build())
-                : CompletableFuture.failedFuture(failure);
+                : refuse(failure);
+    }
+
+    private CompletableFuture<ReadVersionReply> refuse(KvFailure failure) {
+        if (refusalDelayMillis == 0) {
+            return CompletableFuture.failedFuture(failure);
+        }
+        CompletableFuture<ReadVersionReply> reply = new CompletableFuture<>();
+        CompletableFuture.delayedExecutor(refusalDelayMillis, TimeUnit.MILLISECONDS)
+                .execute(() -> reply.completeExceptionally(failure));
+        return reply;
     }
 
     KvStream scan(RangeRequest request, int replies, KvSink<RangeReply> sink) {
