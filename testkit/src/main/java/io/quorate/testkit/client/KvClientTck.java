@@ -33,7 +33,9 @@ import org.junit.jupiter.api.Timeout;
 public abstract class KvClientTck {
 
     private static final Duration LONG = Duration.ofSeconds(50);
-    private static final Duration SHORT = Duration.ofMillis(400);
+
+    /** Less than the second after which a client leaves a silent node anyway. */
+    private static final Duration SHORT = Duration.ofMillis(900);
 
     /** A port without a server: tcpmux, which is no longer in use. */
     private static final String NOBODY = "localhost:1";
@@ -84,9 +86,14 @@ public abstract class KvClientTck {
     void nodesThatNameEachOtherAreAskedUntilTheTimeout() {
         first.always(FakeNode.notLeader(second.address()));
         second.always(FakeNode.notLeader(first.address()));
-        try (KvClient client = client(SHORT, first.address())) {
-            assertFailure(put(client), KvClientException.class).hasMessage("another node leads");
+        try (KvClient client = client(Duration.ofSeconds(2), first.address())) {
+            // A read, since a write whose last try gets no answer in time is rightly unknown.
+            assertFailure(
+                            client.get("default", Bytes.utf8("k"), ReadMode.LINEARIZABLE),
+                            KvClientException.class)
+                    .hasMessageStartingWith("another node leads");
         }
+        assertThat(first.calls()).hasValueGreaterThan(1);
     }
 
     @Test

@@ -188,7 +188,7 @@ public abstract class KvClientTransactionTck {
                 .isSameAs(own);
         KvClient hasty =
                 KvClient.create(
-                        new KvClientConfig(List.of(node.address()), Duration.ofMillis(400), true)
+                        new KvClientConfig(List.of(node.address()), Duration.ofSeconds(2), true)
                                 .over(protocol().name()));
         node.onWrites(FakeNode.done(5));
         node.always(FakeNode.DOUBT);

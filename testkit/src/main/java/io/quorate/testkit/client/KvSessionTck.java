@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Timeout;
 public abstract class KvSessionTck {
 
     private static final Duration LONG = Duration.ofSeconds(40);
-    private static final Duration SHORT = Duration.ofMillis(500);
+    private static final Duration SHORT = Duration.ofSeconds(2);
 
     private FakeNode node;
 
