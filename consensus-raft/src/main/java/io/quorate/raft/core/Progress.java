@@ -36,7 +36,7 @@ final class Progress {
     private long ackedSequence;
     private long promisedSequence;
     private long contactTick;
-    private long waitsSinceTick;
+    private long unconfirmedSinceTick;
     private boolean heardOf;
     private boolean waits;
 
@@ -95,7 +95,7 @@ final class Progress {
 
     /** For how long entries have been in flight without any being confirmed. */
     long waitedTicks(long nowTick) {
-        return inflight.isEmpty() ? 0 : nowTick - waitsSinceTick;
+        return inflight.isEmpty() ? 0 : nowTick - unconfirmedSinceTick;
     }
 
     /** Whether entries may be sent now. */
@@ -111,7 +111,7 @@ final class Progress {
     void sent(long lastIndex, long bytes, long nowTick) {
         if (state == State.REPLICATE && lastIndex >= nextIndex) {
             if (inflight.isEmpty()) {
-                waitsSinceTick = nowTick;
+                unconfirmedSinceTick = nowTick;
             }
             nextIndex = lastIndex + 1;
             inflight.addLast(new Inflight(lastIndex, bytes));
@@ -122,12 +122,12 @@ final class Progress {
     }
 
     /** The peer has everything up to {@code index}, durably. */
-    void matched(long index, long sequence) {
+    void matched(long index, long sequence, long nowTick) {
         matchSequence = Math.max(matchSequence, sequence);
         matchIndex = Math.max(matchIndex, index);
         while (!inflight.isEmpty() && inflight.getFirst().lastIndex() <= matchIndex) {
             inflightBytes -= inflight.removeFirst().bytes();
-            waitsSinceTick = contactTick;
+            unconfirmedSinceTick = nowTick;
         }
         if (state == State.PROBE) {
             state = State.REPLICATE;

@@ -283,7 +283,7 @@ final class Replication {
                     "a peer confirms entry %d, and its leader has %d",
                     reply.matchIndex(),
                     log.lastIndex());
-            progress.matched(reply.matchIndex(), reply.sequence());
+            progress.matched(reply.matchIndex(), reply.sequence(), node.now());
             if (progress.state() == State.SNAPSHOT && reply.matchIndex() >= log.baseIndex()) {
                 progress.probe(progress.matchIndex() + 1);
             }
