@@ -36,11 +36,15 @@ final class HttpFrontEnd implements AutoCloseable {
     private static final int CONNECTIONS_MAX = 256;
     private static final int REQUEST_SECONDS_MAX = 10;
 
+    /** How often the JDK looks for late requests. Each look wakes an idle node. */
+    private static final int TIMER_MILLIS = 5_000;
+
     static {
         // A client that sends its request byte by byte must not hold a thread. The JDK reads these
         // once.
         setDefault("sun.net.httpserver.maxReqTime", REQUEST_SECONDS_MAX);
         setDefault("sun.net.httpserver.maxRspTime", REQUEST_SECONDS_MAX);
+        setDefault("sun.net.httpserver.timerMillis", TIMER_MILLIS);
         setDefault("jdk.httpserver.maxConnections", CONNECTIONS_MAX);
     }
 

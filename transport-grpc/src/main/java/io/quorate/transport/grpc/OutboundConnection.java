@@ -43,6 +43,9 @@ final class OutboundConnection extends ClientCall.Listener<Beat> {
     /** gRPC accepts no shorter interval. */
     private static final long HTTP_KEEPALIVE_MIN_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+    /** A ping in each interval would be a quarter of an idle node's messages. */
+    private static final int INTERVALS_PER_PING = 4;
+
     private final StreamOutbound owner;
     private final Link link;
     private final Channel channel;
@@ -61,6 +64,7 @@ final class OutboundConnection extends ClientCall.Listener<Beat> {
     private int silentIntervals;
 
     private int silentIntervalsMax;
+    private long intervals;
 
     OutboundConnection(
             StreamOutbound owner, Link link, Channel channel, Local local, EventLoop loop) {
@@ -244,7 +248,7 @@ final class OutboundConnection extends ClientCall.Listener<Beat> {
         silentIntervals++;
         if (silentIntervals > silentIntervalsMax) {
             owner.onLost(this, "node " + link.peer() + " is silent though the connection stands");
-        } else {
+        } else if (++intervals % INTERVALS_PER_PING == 0) {
             ask();
         }
     }
