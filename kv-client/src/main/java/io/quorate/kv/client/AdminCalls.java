@@ -80,6 +80,8 @@ final class AdminCalls implements AutoCloseable {
      */
     <Q extends Message, A extends Message> A ask(
             KvMethod<Q, A> method, Q request, Effect effect, long deadlineNanos) {
+        long reserve =
+                effect == Effect.SOME ? RetryReserve.nanos(deadlineNanos - System.nanoTime()) : 0;
         @Nullable RuntimeException refusal = null;
         while (true) {
             long left = deadlineNanos - System.nanoTime();
@@ -87,17 +89,16 @@ final class AdminCalls implements AutoCloseable {
             try {
                 return askAt(target, method, request, Math.min(left, most));
             } catch (KvFailure failure) {
-                boolean ends =
-                        !isElsewhere(failure, effect)
-                                || !config.followLeader()
-                                || deadlineNanos - System.nanoTime() <= 0;
                 RuntimeException error = exception(target, failure, effect);
-                refusal = failure.isAnswer() ? error : refusal;
-                if (ends) {
-                    // The answer of one node says more than the silence of another.
-                    throw isElsewhere(failure, effect) && refusal != null ? refusal : error;
+                if (!isElsewhere(failure, effect) || !config.followLeader()) {
+                    throw error;
                 }
+                refusal = failure.isAnswer() ? error : refusal;
                 goOn(failure, deadlineNanos);
+                if (deadlineNanos - System.nanoTime() <= reserve) {
+                    // The answer of one node says more than the silence of another.
+                    throw refusal == null ? error : refusal;
+                }
             }
         }
     }

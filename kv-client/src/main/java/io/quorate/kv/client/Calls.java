@@ -30,7 +30,6 @@ final class Calls implements AutoCloseable {
 
     private static final long BACKOFF_MIN_MILLIS = 10;
     private static final long BACKOFF_MAX_MILLIS = 200;
-    private static final long RESERVE_MAX_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final Duration LEASE_MIN = Duration.ofMinutes(1);
 
     /** The behaviour of a call when it is unknown whether an attempt had an effect. */
@@ -332,26 +331,27 @@ final class Calls implements AutoCloseable {
 
         private void goOn(Route next, long delayMillis, KvClientException error) {
             long begin = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(delayMillis);
-            if (deadline - begin <= reserveNanos()) {
+            if (deadline - begin <= 0) {
                 fail(error);
                 return;
             }
             routes.prefer(next);
             if (delayMillis == 0) {
-                attempt(next);
+                retry(next, error);
             } else {
-                later(() -> attempt(next), delayMillis, this);
+                later(() -> retry(next, error), delayMillis, this);
             }
         }
 
-        /**
-         * The time that a further try must have left. A write that is sent just before its deadline
-         * would turn a sure refusal into an unknown outcome.
-         */
-        private long reserveNanos() {
+        /** Checks the time when the try starts, since the timer may be late. */
+        private void retry(Route next, KvClientException error) {
             boolean isSurelyUndone = doubt != Doubt.NONE && unknown == null;
-            long tenth = Math.max(0, deadline - started) / 10;
-            return isSurelyUndone ? Math.min(RESERVE_MAX_NANOS, tenth) : 0;
+            long reserve = isSurelyUndone ? RetryReserve.nanos(deadline - started) : 0;
+            if (deadline - System.nanoTime() <= reserve) {
+                fail(error);
+            } else {
+                attempt(next);
+            }
         }
 
         /** The error if this was the last try. The answer of a node says more than a silence. */

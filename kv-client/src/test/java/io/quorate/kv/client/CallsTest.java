@@ -42,6 +42,18 @@ class CallsTest {
         return new Calls(new KvClientConfig(endpoints, timeout, true, "scripted"));
     }
 
+    private static AdminCalls adminCalls(String endpoint, Duration timeout) {
+        return new AdminCalls(new KvClientConfig(List.of(endpoint), timeout, true, "scripted"));
+    }
+
+    private static ReadVersionReply ask(AdminCalls calls, AdminCalls.Effect effect) {
+        return calls.ask(
+                KvMethod.READ_VERSION,
+                ReadVersionRequest.getDefaultInstance(),
+                effect,
+                calls.deadline());
+    }
+
     private static CompletableFuture<ReadVersionReply> version(Calls calls) {
         return calls.read(KvMethod.READ_VERSION, ReadVersionRequest.getDefaultInstance());
     }
@@ -126,22 +138,10 @@ class CallsTest {
     void operatorsCallAsksALeaderAgainThatDidNotAnswerOnce() {
         try (ScriptedNode node = new ScriptedNode("outside:8", sink -> {});
                 ScriptedNode leader = new ScriptedNode("outside:9", sink -> {});
-                AdminCalls calls =
-                        new AdminCalls(
-                                new KvClientConfig(
-                                        List.of(node.address()),
-                                        Duration.ofSeconds(50),
-                                        true,
-                                        "scripted"))) {
+                AdminCalls calls = adminCalls(node.address(), Duration.ofSeconds(50))) {
             node.refusal = ledBy(leader.address());
             leader.silences = 1;
-            ReadVersionReply reply =
-                    calls.ask(
-                            KvMethod.READ_VERSION,
-                            ReadVersionRequest.getDefaultInstance(),
-                            AdminCalls.Effect.NONE,
-                            calls.deadline());
-            assertThat(reply.getVersion()).isEqualTo(7);
+            assertThat(ask(calls, AdminCalls.Effect.NONE).getVersion()).isEqualTo(7);
         }
     }
 
@@ -202,6 +202,20 @@ class CallsTest {
                     .cause()
                     .isInstanceOf(KvClientException.class)
                     .hasMessage("ask another");
+            assertThat(leader.versions).hasValue(0);
+        }
+    }
+
+    @Test
+    void operatorsRefusedChangeIsNotSentAgainJustBeforeItsDeadline() {
+        try (ScriptedNode node = new ScriptedNode("late:3", sink -> {});
+                ScriptedNode leader = new ScriptedNode("late:4", sink -> {});
+                AdminCalls calls = adminCalls(node.address(), Duration.ofSeconds(1))) {
+            node.refusalDelayMillis = 900;
+            node.refusal = ledBy(leader.address());
+            assertThatThrownBy(() -> ask(calls, AdminCalls.Effect.SOME))
+                    .isInstanceOf(KvClientException.class)
+                    .hasMessageContaining("ask another");
             assertThat(leader.versions).hasValue(0);
         }
     }
