@@ -233,7 +233,8 @@ public final class DatabaseService implements KvService {
                                     : OptionalLong.empty(),
                             mode(request.getFreshness()),
                             sink,
-                            failures);
+                            failures,
+                            new HoldDeadline(System::nanoTime));
         } catch (KvException e) {
             sink.fail(failures.of(e));
             return KvStream.NOTHING;

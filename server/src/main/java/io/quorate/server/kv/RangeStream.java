@@ -21,17 +21,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A long range, read at one version. It reads one part whenever its client has room for it, and
- * keeps only that part in memory. It holds the version from the second part on. After the longest
- * time for holding, it continues only as long as the version is kept anyway.
+ * keeps only that part in memory. It holds the version from the second part on. After its {@link
+ * HoldDeadline}, it continues only as long as the version is kept anyway.
  *
  * <p>Invariant: one part is read at a time, and each begins after the last one.
  */
 final class RangeStream implements KvStream {
 
     private static final int PART_ENTRIES_MAX = 1_000;
-
-    /** During that time the disk keeps all replaced values. */
-    private static final long HELD_SECONDS_MAX = 600;
 
     /** For further parts: a node that has read at a version has applied it. */
     private static final ReadMode KNOWN = new ReadMode.Stale(Duration.ofDays(365));
@@ -40,6 +37,7 @@ final class RangeStream implements KvStream {
     private final KvSink<RangeReply> sink;
     private final Failures failures;
     private final RangeQuery query;
+    private final HoldDeadline deadline;
     private ReadMode mode;
 
     /** The part of the range that was not sent yet. */
@@ -52,8 +50,8 @@ final class RangeStream implements KvStream {
     private @Nullable HeldVersion held;
     private boolean wasHeld;
 
-    /** Completes when {@link #held} must be released. */
-    private final CompletableFuture<Void> released = new CompletableFuture<>();
+    /** Completes when it is time for {@link #checkHold}. */
+    private CompletableFuture<Void> nextCheck = new CompletableFuture<>();
 
     private boolean ended;
 
@@ -70,12 +68,14 @@ final class RangeStream implements KvStream {
             OptionalLong version,
             ReadMode mode,
             KvSink<RangeReply> sink,
-            Failures failures) {
+            Failures failures,
+            HoldDeadline deadline) {
         this.database = database;
         this.query = query;
         this.mode = mode;
         this.sink = sink;
         this.failures = failures;
+        this.deadline = deadline;
         this.rest = query.range();
         this.offset = query.offset();
         this.left = limit;
@@ -171,6 +171,7 @@ final class RangeStream implements KvStream {
                 return;
             }
             advance(read);
+            deadline.partSent();
             sink.send(DatabaseService.entries(read).toBuilder().setVersion(at).build());
             if (!read.hasMore() || left == 0) {
                 end();
@@ -194,14 +195,22 @@ final class RangeStream implements KvStream {
             // Parts are read without it, and report the error.
             held = null;
         }
-        if (held != null) {
-            released.completeOnTimeout(null, HELD_SECONDS_MAX, TimeUnit.SECONDS)
-                    .thenRun(this::letGo);
+        checkHold();
+    }
+
+    /** Releases the version if it is due, or else checks again at the present deadline. */
+    synchronized void checkHold() {
+        long nanos = deadline.nanosLeft();
+        if (ended || nanos <= 0) {
+            letGo();
+        } else if (held != null) {
+            nextCheck = new CompletableFuture<>();
+            nextCheck.completeOnTimeout(null, nanos, TimeUnit.NANOSECONDS).thenRun(this::checkHold);
         }
     }
 
     /** Reads continue without it. */
-    synchronized void letGo() {
+    private synchronized void letGo() {
         if (held != null) {
             held.close();
             held = null;
@@ -210,7 +219,7 @@ final class RangeStream implements KvStream {
 
     private void end() {
         ended = true;
-        released.complete(null);
+        nextCheck.complete(null);
     }
 
     private void advance(RangeResult read) {

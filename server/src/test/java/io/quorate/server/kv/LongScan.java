@@ -174,7 +174,8 @@ final class LongScan {
                             OptionalLong.of(range.getVersion()),
                             ReadMode.LINEARIZABLE,
                             (KvSink<RangeReply>) sink,
-                            new Failures(member -> ""));
+                            new Failures(member -> ""),
+                            new HoldDeadline(System::nanoTime));
             stream.wake();
             return stream;
         }

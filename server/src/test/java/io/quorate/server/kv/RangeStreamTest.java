@@ -17,6 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -64,6 +66,7 @@ class RangeStreamTest {
                     Runnable::run,
                     () -> 1);
     private final Room sink = new Room();
+    private final AtomicLong clock = new AtomicLong();
 
     @BeforeEach
     void write() {
@@ -89,7 +92,8 @@ class RangeStreamTest {
                 OptionalLong.empty(),
                 ReadMode.LINEARIZABLE,
                 sink,
-                new Failures(member -> ""));
+                new Failures(member -> ""),
+                new HoldDeadline(clock::get));
     }
 
     @Test
@@ -151,9 +155,28 @@ class RangeStreamTest {
         RangeStream stream = stream();
         sink.room = 1;
         stream.wake();
-        stream.letGo();
+        checkAtSecond(stream, 600);
         assertThat(store.held).hasValue(0);
         requireTheRest(stream);
+    }
+
+    @Test
+    void eachPartExtendsTheHoldByASecond() {
+        RangeStream stream = stream();
+        sink.room = 1;
+        stream.wake();
+        checkAtSecond(stream, 599);
+        sink.room = 1;
+        stream.wake();
+        checkAtSecond(stream, 600);
+        assertThat(store.held).hasValue(1);
+        checkAtSecond(stream, 601);
+        assertThat(store.held).hasValue(0);
+    }
+
+    private void checkAtSecond(RangeStream stream, int second) {
+        clock.set(TimeUnit.SECONDS.toNanos(second));
+        stream.checkHold();
     }
 
     private void requireTheRest(RangeStream stream) {
