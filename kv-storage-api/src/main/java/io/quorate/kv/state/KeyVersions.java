@@ -29,7 +29,7 @@ final class KeyVersions {
      */
     private long[] slots = new long[SLOTS_MIN];
 
-    /** Version, length and key of each entry. Removed entries stay until the next rebuild. */
+    /** Version, length and key of each entry. Removed entries stay until it is full. */
     private ByteBuffer entries = ByteBuffer.allocate(BYTES_MIN);
 
     private int size;
@@ -68,8 +68,11 @@ final class KeyVersions {
         }
         size++;
         liveBytes += HEAD_BYTES + bytes.length;
-        if (2 * size > slots.length || entries.remaining() < HEAD_BYTES + bytes.length) {
+        boolean isFull = entries.remaining() < HEAD_BYTES + bytes.length;
+        if (2 * size > slots.length || (isFull && liveBytes > entries.capacity() / 4 * 3)) {
             rebuild();
+        } else if (isFull) {
+            compact();
         }
         linkNextEntry(hash);
         entries.putLong(version).putInt(bytes.length).put(bytes);
@@ -124,7 +127,7 @@ final class KeyVersions {
         while (slots[at] != FREE) {
             at = wrap(at + 1);
         }
-        slots[at] = ((long) hash << Integer.SIZE) | entries.position();
+        slots[at] = slot(hash, entries.position());
     }
 
     /** Frees a slot, and moves up those that a search would no longer reach. */
@@ -137,6 +140,36 @@ final class KeyVersions {
             }
         }
         slots[gap] = FREE;
+    }
+
+    /**
+     * Moves the live entries to the front. New arrays for this would fill the old generation of the
+     * heap every few seconds of a bulk load.
+     */
+    private void compact() {
+        byte[] bytes = entries.array();
+        int to = 0;
+        int from = 0;
+        while (from < entries.position()) {
+            int length = HEAD_BYTES + keyLength(entries, from);
+            if (relink(hash(bytes, from + HEAD_BYTES, from + length), from, to)) {
+                System.arraycopy(bytes, from, bytes, to, length);
+                to += length;
+            }
+            from += length;
+        }
+        entries.position(to);
+    }
+
+    /** Points an entry's slot to another offset, and returns whether the entry has a slot. */
+    private boolean relink(int hash, int from, int to) {
+        for (int at = wrap(hash); slots[at] != FREE; at = wrap(at + 1)) {
+            if (slots[at] == slot(hash, from)) {
+                slots[at] = slot(hash, to);
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Copies the live entries into arrays with room to grow. */
@@ -155,9 +188,13 @@ final class KeyVersions {
     }
 
     private int hash(byte[] key) {
+        return hash(key, 0, key.length);
+    }
+
+    private int hash(byte[] bytes, int from, int to) {
         long hash = seed;
-        for (byte next : key) {
-            hash = (hash + next) * ODD_FACTOR;
+        for (int i = from; i < to; i++) {
+            hash = (hash + bytes[i]) * ODD_FACTOR;
             hash ^= hash >>> Integer.SIZE;
         }
         return (int) hash | Integer.MIN_VALUE;
@@ -165,6 +202,10 @@ final class KeyVersions {
 
     private int wrap(int index) {
         return index & (slots.length - 1);
+    }
+
+    private static long slot(int hash, int offset) {
+        return ((long) hash << Integer.SIZE) | offset;
     }
 
     private static int hashOf(long slot) {

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -40,6 +42,24 @@ class KeyVersionsTest {
         Map<Bytes, Long> all = new HashMap<>();
         table.forEach(all::put);
         assertThat(all).isEqualTo(model).hasSize(table.size());
+    }
+
+    /** As in a bulk load, where old keys leave as fast as new ones come. */
+    @Test
+    void movingWindowOfKeysKeepsItsArrays() {
+        int window = 1_000;
+        Set<Long> heldBytes = new HashSet<>();
+        for (int i = 10_000; i < 60_000; i++) {
+            table.put(key(i), i);
+            if (i >= 10_000 + window) {
+                assertThat(table.remove(key(i - window), i - window)).isTrue();
+            }
+            if (i >= 20_000) {
+                heldBytes.add(table.heldBytes());
+            }
+        }
+        assertThat(table.size()).isEqualTo(window);
+        assertThat(heldBytes).hasSize(1);
     }
 
     /** So many keys that some have the same hash. */
