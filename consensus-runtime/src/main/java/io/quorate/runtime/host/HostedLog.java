@@ -143,9 +143,9 @@ final class HostedLog<M> {
         }
     }
 
-    /** Reads old records on the background lane, and gives them to the core. */
+    /** Reads old records on the storage lane, and gives them to the core. */
     void load(EffectBatch.Load load) {
-        lanes.background(
+        lanes.storage(
                 () ->
                         Attempt.run(
                                 () -> {

@@ -257,7 +257,7 @@ final class Introductions {
                 HostMessages.introduction(new Introduction(self, known.opening())));
         // The note outlives this life: enough restarts would otherwise hide the loss.
         acquaintances.estrange(from);
-        // At once: the node stops, and would drop a task in the background.
+        // At once: the node stops, and would drop a task on the storage lane.
         Attempt.run(
                 () -> write(acquaintances.encode(), true),
                 failure -> LOG.warn("node {} cannot note its amnesia", context.self(), failure));
@@ -346,7 +346,7 @@ final class Introductions {
         saving = answers;
         answers = new TreeSet<>();
         Bytes note = acquaintances.encode();
-        lanes.background(
+        lanes.storage(
                 () ->
                         Attempt.run(
                                 () -> {

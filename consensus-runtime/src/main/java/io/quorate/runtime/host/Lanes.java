@@ -1,7 +1,7 @@
 package io.quorate.runtime.host;
 
 /**
- * The three threads of a replica, and its clock. On each lane one task runs at a time, in the order
+ * The four threads of a replica, and its clock. On each lane one task runs at a time, in the order
  * of submission. The simulator has lanes in virtual time.
  */
 public interface Lanes extends AutoCloseable {
@@ -28,7 +28,15 @@ public interface Lanes extends AutoCloseable {
     /** Runs a task that uses the state machine. */
     void apply(Runnable task);
 
-    /** Runs a slow task: one that writes or reads snapshots, or loads old records. */
+    /**
+     * Runs a short task that peers wait for: one that loads old records or writes the note. By
+     * default it shares the background lane, where a large snapshot delays it by minutes.
+     */
+    default void storage(Runnable task) {
+        background(task);
+    }
+
+    /** Runs a slow task, such as one that writes or reads a snapshot. */
     void background(Runnable task);
 
     /** A clock that only goes forward. */

@@ -19,6 +19,7 @@ final class ThreadLanes implements Lanes {
 
     private final ScheduledThreadPoolExecutor loop;
     private final ThreadPoolExecutor apply;
+    private final ThreadPoolExecutor storage;
     private final ThreadPoolExecutor background;
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
     private volatile boolean closed;
@@ -28,6 +29,7 @@ final class ThreadLanes implements Lanes {
         loop.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         loop.setRemoveOnCancelPolicy(true);
         apply = single(name + "-apply");
+        storage = single(name + "-storage");
         background = single(name + "-background");
     }
 
@@ -70,6 +72,11 @@ final class ThreadLanes implements Lanes {
     }
 
     @Override
+    public void storage(Runnable task) {
+        run(storage, task);
+    }
+
+    @Override
     public void background(Runnable task) {
         run(background, task);
     }
@@ -102,7 +109,7 @@ final class ThreadLanes implements Lanes {
     @Override
     public void close() {
         closed = true;
-        List.of(loop, apply, background).forEach(ThreadPoolExecutor::shutdown);
+        List.of(loop, apply, storage, background).forEach(ThreadPoolExecutor::shutdown);
         long deadline = System.nanoTime() + CLOSE_NANOS;
         threads.forEach(thread -> await(thread, deadline));
     }

@@ -202,7 +202,7 @@ class EffectsTest {
     }
 
     @Test
-    void oldRecordsAreLoadedWithinTheBoundGiven() {
+    void oldRecordsAreLoadedWithinTheBoundGivenAndWaitForNoSnapshot() {
         try (Rig rig = Rig.started()) {
             rig.script(
                     (input, effects) -> {
@@ -214,7 +214,7 @@ class EffectsTest {
                         }
                     });
             rig.arrives(Rig.TWO, HostMessages.MESSAGE, Bytes.utf8("m"));
-            rig.lanes.runAll();
+            rig.lanes.runAllButBackground();
             assertThat(rig.core().inputs)
                     .contains(
                             new Input.Loaded<>(1, List.of(Bytes.utf8("aaaa"), Bytes.utf8("bbbb"))));

@@ -95,6 +95,15 @@ class IntroductionsTest {
     }
 
     @Test
+    void restartedPeerIsAnsweredWhileASnapshotIsWritten() {
+        try (Rig rig = unknown()) {
+            introduces(rig, theirs(1, FIRST, 0), NO_LIFE);
+            rig.lanes.runAllButBackground();
+            assertThat(recalled(rig)).isEqualTo(theirs(1, FIRST, 0));
+        }
+    }
+
+    @Test
     void nothingIsSentToAPeerThatDoesNotKnowThisLife() {
         try (Rig rig = unknown()) {
             asks(rig);

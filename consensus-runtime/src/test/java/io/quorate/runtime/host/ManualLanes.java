@@ -16,6 +16,7 @@ public class ManualLanes implements Lanes {
 
     private final Deque<Runnable> loop = new ArrayDeque<>();
     private final Deque<Runnable> apply = new ArrayDeque<>();
+    private final Deque<Runnable> storage = new ArrayDeque<>();
     private final Deque<Runnable> background = new ArrayDeque<>();
     private final PriorityQueue<Timer> timers = new PriorityQueue<>();
     private long now;
@@ -39,6 +40,11 @@ public class ManualLanes implements Lanes {
     }
 
     @Override
+    public void storage(Runnable task) {
+        add(storage, task);
+    }
+
+    @Override
     public void background(Runnable task) {
         add(background, task);
     }
@@ -59,6 +65,7 @@ public class ManualLanes implements Lanes {
         closed = true;
         loop.clear();
         apply.clear();
+        storage.clear();
         background.clear();
     }
 
@@ -76,10 +83,19 @@ public class ManualLanes implements Lanes {
 
     /** Runs everything until nothing is left but timers. */
     public void runAll() {
-        while (!loop.isEmpty() || !apply.isEmpty() || !background.isEmpty()) {
+        runAllButBackground();
+        while (!background.isEmpty()) {
+            runBackground();
+            runAllButBackground();
+        }
+    }
+
+    /** Runs what can run while a large snapshot is written. */
+    void runAllButBackground() {
+        while (!loop.isEmpty() || !apply.isEmpty() || !storage.isEmpty()) {
             runLoop();
             runApply();
-            runBackground();
+            run(storage);
         }
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -25,6 +26,21 @@ class ThreadLanesTest {
         assertThat(done.await(10, TimeUnit.SECONDS)).isTrue();
         assertThat(order).hasSize(1_000).isSorted();
         lanes.close();
+    }
+
+    @Test
+    void storageLaneDoesNotWaitForTheBackgroundLane() {
+        try (ThreadLanes lanes = new ThreadLanes("lanes-test")) {
+            CompletableFuture<Void> snapshot = new CompletableFuture<>();
+            CompletableFuture<Void> note = new CompletableFuture<>();
+            lanes.background(snapshot::join);
+            lanes.storage(() -> note.complete(null));
+            try {
+                assertThat(note).succeedsWithin(10, TimeUnit.SECONDS);
+            } finally {
+                snapshot.complete(null);
+            }
+        }
     }
 
     @Test

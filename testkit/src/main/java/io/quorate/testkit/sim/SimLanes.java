@@ -12,6 +12,7 @@ final class SimLanes implements Lanes {
     private final SimRandom random;
     private final Lane loop;
     private final Lane apply;
+    private final Lane storage;
     private final Lane background;
     private final Lane disk;
     private boolean closed;
@@ -23,6 +24,7 @@ final class SimLanes implements Lanes {
         long task = world.swarm.taskNanos;
         loop = new Lane(task);
         apply = new Lane(2 * task);
+        storage = new Lane(20 * task);
         background = new Lane(20 * task);
         disk = new Lane(world.swarm.syncNanos);
     }
@@ -42,6 +44,11 @@ final class SimLanes implements Lanes {
     @Override
     public void apply(Runnable task) {
         apply.submit(task);
+    }
+
+    @Override
+    public void storage(Runnable task) {
+        storage.submit(task);
     }
 
     @Override
