@@ -80,8 +80,7 @@ final class AdminCalls implements AutoCloseable {
      */
     <Q extends Message, A extends Message> A ask(
             KvMethod<Q, A> method, Q request, Effect effect, long deadlineNanos) {
-        long reserve =
-                effect == Effect.SOME ? RetryReserve.nanos(deadlineNanos - System.nanoTime()) : 0;
+        long reserve = effect == Effect.SOME ? reserveNanos() : 0;
         @Nullable RuntimeException refusal = null;
         while (true) {
             long left = deadlineNanos - System.nanoTime();
@@ -193,8 +192,18 @@ final class AdminCalls implements AutoCloseable {
         return endpoints.get((endpoints.indexOf(endpoint) + 1) % endpoints.size());
     }
 
+    /** Pauses before a change is tried again, and returns whether enough time is left for that. */
+    boolean awaitRetry(long deadlineNanos) {
+        pause(deadlineNanos);
+        return deadlineNanos - System.nanoTime() > reserveNanos();
+    }
+
+    private long reserveNanos() {
+        return RetryReserve.nanos(config.timeout().toNanos());
+    }
+
     /** Waits a little, but not beyond the deadline. */
-    static void pause(long deadlineNanos) {
+    private static void pause(long deadlineNanos) {
         long left = TimeUnit.NANOSECONDS.toMillis(deadlineNanos - System.nanoTime());
         try {
             Thread.sleep(Math.max(1, Math.min(PAUSE_MILLIS, left)));

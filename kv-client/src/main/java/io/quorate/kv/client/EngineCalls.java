@@ -56,18 +56,17 @@ final class EngineCalls {
                         calls.ask(KvMethod.CHANGE_ENGINE, request, Effect.SOME, deadline));
             } catch (OutcomeUnknownException e) {
                 mayBeDone = true;
-                if (isOver(deadline)) {
+                if (!calls.awaitRetry(deadline)) {
                     throw e;
                 }
             } catch (KvClientException e) {
-                if (isOver(deadline) || !RETRIABLE.contains(e.code())) {
+                if (!RETRIABLE.contains(e.code()) || !calls.awaitRetry(deadline)) {
                     if (!mayBeDone) {
                         throw e;
                     }
                     return earlierOutcome(request, e, deadline);
                 }
             }
-            AdminCalls.pause(deadline);
         }
     }
 
@@ -91,9 +90,5 @@ final class EngineCalls {
     private static boolean fulfils(ClusterEngine engine, ChangeEngineRequest request) {
         return engine.name().equals(request.getEngine())
                 && engine.settings().entrySet().containsAll(request.getSettingsMap().entrySet());
-    }
-
-    private static boolean isOver(long deadline) {
-        return deadline - System.nanoTime() <= 0;
     }
 }

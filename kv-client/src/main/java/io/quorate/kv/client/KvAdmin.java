@@ -239,13 +239,15 @@ public final class KvAdmin implements AutoCloseable {
                 ChangeMembersRequest request = request(now, wanted, forced);
                 calls.ask(KvMethod.CHANGE_MEMBERS, request, Effect.SOME, deadline);
             } catch (KvClientException e) {
-                giveUpUnless(RETRIABLE.contains(e.code()), deadline, inDoubt(e, mayBeDone));
-                AdminCalls.pause(deadline);
+                if (!RETRIABLE.contains(e.code()) || !calls.awaitRetry(deadline)) {
+                    throw inDoubt(e, mayBeDone);
+                }
                 continue;
             } catch (OutcomeUnknownException e) {
                 mayBeDone = true;
-                giveUpUnless(true, deadline, e);
-                AdminCalls.pause(deadline);
+                if (!calls.awaitRetry(deadline)) {
+                    throw e;
+                }
                 continue;
             }
             return members(calls.deadline(), true);
@@ -269,12 +271,6 @@ public final class KvAdmin implements AutoCloseable {
         return mayBeDone
                 ? new OutcomeUnknownException(String.valueOf(failure.getMessage()))
                 : failure;
-    }
-
-    private static void giveUpUnless(boolean retriable, long deadline, RuntimeException failure) {
-        if (!retriable || deadline - System.nanoTime() <= 0) {
-            throw failure;
-        }
     }
 
     private static void requireVersion(long version, OptionalLong ifVersion) {

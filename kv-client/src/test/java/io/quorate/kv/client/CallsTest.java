@@ -3,6 +3,7 @@ package io.quorate.kv.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.admin.v1.ChangeEngineRequest;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.OutcomeUnknownException;
 import io.quorate.kv.protocol.KvFailure;
@@ -217,6 +218,34 @@ class CallsTest {
                     .isInstanceOf(KvClientException.class)
                     .hasMessageContaining("ask another");
             assertThat(leader.versions).hasValue(0);
+        }
+    }
+
+    @Test
+    void refusedWriteIsNotSentAgainIfItsPauseEndsJustBeforeItsDeadline() {
+        try (ScriptedNode node = new ScriptedNode("late:5", sink -> {});
+                Calls calls = calls(node.address(), Duration.ofSeconds(1))) {
+            node.refusalDelayMillis = 890;
+            node.refusal = refused("OVERLOADED");
+            CompletableFuture<ReadVersionReply> write =
+                    calls.write(KvMethod.READ_VERSION, ReadVersionRequest.getDefaultInstance());
+            assertThatThrownBy(() -> write.get(50, TimeUnit.SECONDS))
+                    .hasCauseInstanceOf(KvClientException.class);
+            assertThat(node.versions).hasValue(1);
+        }
+    }
+
+    @Test
+    void refusedChangeOfEngineIsNotSentAgainJustBeforeItsDeadline() {
+        try (ScriptedNode node = new ScriptedNode("late:6", sink -> {});
+                AdminCalls calls = adminCalls(node.address(), Duration.ofSeconds(1))) {
+            node.refusalDelayMillis = 850;
+            node.refusal = refused("NO_QUORUM");
+            ChangeEngineRequest.Builder change =
+                    ChangeEngineRequest.newBuilder().setEngine("paxos");
+            assertThatThrownBy(() -> new EngineCalls(calls).change(change))
+                    .isInstanceOf(KvClientException.class);
+            assertThat(node.versions).hasValue(1);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.quorate.kv.client;
 
 import com.google.protobuf.Message;
+import io.quorate.admin.v1.MembersReply;
 import io.quorate.api.Setting;
 import io.quorate.kv.protocol.FrontEndContext;
 import io.quorate.kv.protocol.KvConnection;
@@ -61,6 +62,11 @@ public final class ScriptedProtocol implements KvProtocol {
         @Override
         public <Q extends Message, A extends Message> CompletableFuture<A> call(
                 KvMethod<Q, A> method, Q request, long timeoutNanos) {
+            if (method == KvMethod.MEMBERS) {
+                MembersReply.Builder members = MembersReply.newBuilder();
+                members.getEngineBuilder().setName("raft");
+                return CompletableFuture.completedFuture((A) members.build());
+            }
             return method == KvMethod.PING
                     ? CompletableFuture.completedFuture(method.reply())
                     : (CompletableFuture<A>) node.readVersion(mayBeForwarded);
