@@ -11,6 +11,7 @@ import io.quorate.kv.protocol.KvSink;
 import io.quorate.kv.state.KeptWindow;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.kv.v1.RangeReply;
+import io.quorate.server.node.TestNodes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -85,6 +86,10 @@ class RangeStreamTest {
     }
 
     private RangeStream stream() {
+        return stream(new HoldDeadline(clock::get));
+    }
+
+    private RangeStream stream(HoldDeadline deadline) {
         return new RangeStream(
                 database,
                 new RangeQuery("default", Bytes.EMPTY, Optional.empty(), 1, false, true),
@@ -93,7 +98,7 @@ class RangeStreamTest {
                 ReadMode.LINEARIZABLE,
                 sink,
                 new Failures(member -> ""),
-                new HoldDeadline(clock::get));
+                deadline);
     }
 
     @Test
@@ -172,6 +177,18 @@ class RangeStreamTest {
         assertThat(store.held).hasValue(1);
         checkAtSecond(stream, 601);
         assertThat(store.held).hasValue(0);
+    }
+
+    /** Each look at this clock takes a nanosecond, so the real timer comes back at once. */
+    @Test
+    void timerChecksAgainUntilTheDeadlineHasPassed() {
+        RangeStream stream = stream(new HoldDeadline(clock::getAndIncrement));
+        long deadline = TimeUnit.SECONDS.toNanos(601);
+        clock.set(deadline - 20);
+        sink.room = 1;
+        stream.wake();
+        TestNodes.await(() -> store.held.get() == 0);
+        assertThat(clock).hasValue(deadline + 1);
     }
 
     private void checkAtSecond(RangeStream stream, int second) {
