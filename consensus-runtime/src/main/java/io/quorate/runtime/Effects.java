@@ -98,8 +98,8 @@ public interface Effects<M> {
     void release(long lsn);
 
     /**
-     * Takes a snapshot of the state machine, unless one is being taken. {@link Input.SnapshotTaken}
-     * reports when it is durable.
+     * Takes a snapshot of the state machine, unless one is being taken. It begins once no peer is
+     * fetching the present one. {@link Input.SnapshotTaken} reports when it is durable.
      */
     void takeSnapshot();
 

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,6 +28,9 @@ final class SnapshotReceiver {
 
     /** A transfer ends after this time without a message from the other side. */
     static final long GIVE_UP_NANOS = 10_000_000_000L;
+
+    /** Fetching pauses while more than this waits for the disk. */
+    static final long UNWRITTEN_BYTES_MAX = 64 << 20;
 
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotReceiver.class);
 
@@ -64,6 +68,7 @@ final class SnapshotReceiver {
     private final Lanes lanes;
     private final Outbox<?> outbox;
     private final Host host;
+    private final AtomicLong unwrittenBytes = new AtomicLong();
     private @Nullable Reception reception;
 
     SnapshotReceiver(
@@ -141,6 +146,7 @@ final class SnapshotReceiver {
         }
         present.expected += chunk.bytes().size();
         present.progressNanos = lanes.nanoTime();
+        unwrittenBytes.addAndGet(chunk.bytes().size());
         lanes.background(() -> write(present, chunk));
         if (present.expected >= present.windowEnd) {
             proceed(present);
@@ -157,6 +163,10 @@ final class SnapshotReceiver {
     }
 
     private void fetch(Reception present) {
+        if (unwrittenBytes.get() > UNWRITTEN_BYTES_MAX) {
+            // A later tick asks again.
+            return;
+        }
         present.windowEnd =
                 Math.min(present.snapshot.size(), present.expected + SnapshotSender.WINDOW_BYTES);
         present.askedNanos = lanes.nanoTime();
@@ -166,6 +176,7 @@ final class SnapshotReceiver {
     }
 
     private void write(Reception present, HostMessages.Chunk chunk) {
+        unwrittenBytes.addAndGet(-chunk.bytes().size());
         Draft draft = Objects.requireNonNull(present.draft);
         tryToStore(
                 present,
@@ -304,7 +315,8 @@ final class SnapshotReceiver {
         }
         long now = lanes.nanoTime();
         if (now - present.progressNanos > GIVE_UP_NANOS) {
-            giveUp(present, "its sender is silent");
+            boolean isWriting = unwrittenBytes.get() > 0;
+            giveUp(present, isWriting ? "this node's disk is busy" : "its sender is silent");
         } else if (now - Math.max(present.progressNanos, present.askedNanos) > RETRY_NANOS) {
             fetch(present);
         }

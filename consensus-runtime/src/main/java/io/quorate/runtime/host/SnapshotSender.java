@@ -9,6 +9,7 @@ import io.quorate.runtime.Input;
 import io.quorate.runtime.Invariant;
 import java.io.IOException;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -27,6 +28,9 @@ final class SnapshotSender<M> {
 
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotSender.class);
     private static final int CHUNK_BYTES_MAX = 256 << 10;
+
+    /** Time for a peer to give up a replaced snapshot, and to begin with the new one. */
+    private static final long RESTART_NANOS = 2 * SnapshotReceiver.GIVE_UP_NANOS;
 
     private static final class Sending {
         private final SnapshotInfo snapshot;
@@ -48,6 +52,9 @@ final class SnapshotSender<M> {
     private final int chunkBytes;
     private final Consumer<Input<M>> step;
     private final Map<NodeId, Sending> sendings = new TreeMap<>();
+
+    /** When a new snapshot last broke a transfer; empty if that is long ago. */
+    private OptionalLong brokenNanos = OptionalLong.empty();
 
     /**
      * @param step gives an input to the core
@@ -86,6 +93,18 @@ final class SnapshotSender<M> {
     /** Whether a peer is fetching a snapshot. */
     boolean isFetched() {
         return sendings.values().stream().anyMatch(sending -> sending.fetched);
+    }
+
+    /** A new snapshot is current, so running transfers cannot finish. */
+    void onReplaced() {
+        if (isFetched()) {
+            brokenNanos = OptionalLong.of(lanes.nanoTime());
+        }
+    }
+
+    /** Whether a peer is fetching a snapshot, or is about to after a broken transfer. */
+    boolean isNeeded() {
+        return brokenNanos.isPresent() || isFetched();
     }
 
     void onFetch(NodeId from, HostMessages.Fetch fetch) {
@@ -138,6 +157,9 @@ final class SnapshotSender<M> {
 
     void onTick() {
         long now = lanes.nanoTime();
+        if (brokenNanos.isPresent() && now - brokenNanos.getAsLong() > RESTART_NANOS) {
+            brokenNanos = OptionalLong.empty();
+        }
         Map<NodeId, Sending> silent = new TreeMap<>();
         sendings.forEach(
                 (to, sending) -> {

@@ -43,6 +43,9 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
     private final List<AcceptedOffer> accepted = new ArrayList<>();
     private final SnapshotSchedule schedule = new SnapshotSchedule();
 
+    /** The core has asked for a snapshot that has not begun yet. */
+    private boolean wanted;
+
     Snapshots(
             EngineContext context,
             MessageCodec<M> codec,
@@ -144,7 +147,10 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
             // A new snapshot would end the transfer, and drop the log that its receiver needs next.
             schedule.restart();
         }
-        if (effects.snapshotWanted || isDue()) {
+        wanted |= effects.snapshotWanted;
+        boolean mayBegin = (wanted || isDue()) && !sender.isNeeded();
+        if (mayBegin || (wanted && taker.isBusy())) {
+            wanted = false;
             schedule.restart();
             taker.take(null);
         }
@@ -216,6 +222,7 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
 
     @Override
     public void snapshotTaken(SnapshotInfo snapshot) {
+        sender.onReplaced();
         effects.event(
                 EngineEvent.Kind.SNAPSHOT_TAKEN,
                 snapshot.position(),

@@ -59,10 +59,7 @@ class SnapshotTransferTest {
     void aFetchedSnapshotIsNotReplacedBecauseTheLogGrows() {
         try (Rig sender = withSnapshot();
                 Rig receiver = Rig.started(Rig.TWO)) {
-            acceptOffers(receiver);
-            offer(sender);
-            deliver(take(sender), receiver);
-            deliver(take(receiver), sender);
+            beginTransfer(sender, receiver);
             sender.core().decided = 1;
             growLog(sender, 100);
             assertThat(sender.engine.status().snapshotPosition()).isEqualTo(1);
@@ -74,6 +71,82 @@ class SnapshotTransferTest {
             growLog(sender, 2);
             assertThat(sender.engine.status().snapshotPosition()).isGreaterThan(1);
         }
+    }
+
+    @Test
+    void aSnapshotThatTheCoreWantsWaitsForTheEndOfATransfer() {
+        try (Rig sender = withSnapshot();
+                Rig receiver = Rig.started(Rig.TWO)) {
+            beginTransfer(sender, receiver);
+            decideAndWantSnapshot(sender, 2);
+            assertThat(sender.engine.status().snapshotPosition()).isEqualTo(1);
+
+            exchange(sender, receiver, envelope -> true);
+            assertThat(sent(sender)).containsExactly(true);
+            assertThat(sender.engine.status().snapshotPosition()).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void aPeerWhoseTransferWasBrokenHasTimeToBeginTheNext() {
+        try (Rig sender = withSnapshot();
+                Rig receiver = Rig.started(Rig.TWO)) {
+            beginTransfer(sender, receiver);
+            decideAndWantSnapshot(sender, 2);
+            sender.engine.snapshot();
+            sender.lanes.runAll();
+            decideAndWantSnapshot(sender, 3);
+
+            sender.lanes.pass(19_000_000_000L);
+            assertThat(sent(sender)).containsExactly(false);
+            assertThat(sender.engine.status().snapshotPosition()).isEqualTo(2);
+            sender.lanes.pass(2_000_000_000L);
+            assertThat(sender.engine.status().snapshotPosition()).isEqualTo(3);
+        }
+    }
+
+    @Test
+    void aReceiverFetchesNoMoreWhileMuchWaitsForItsDisk() {
+        long bound = SnapshotReceiver.UNWRITTEN_BYTES_MAX + SnapshotSender.WINDOW_BYTES;
+        try (Rig sender = withSnapshot((int) bound + LARGE);
+                Rig receiver = Rig.started(Rig.TWO)) {
+            beginTransfer(sender, receiver);
+            long arrived = 0;
+            while (!sender.sent.isEmpty()) {
+                for (Envelope chunk : take(sender)) {
+                    arrived += HostMessages.readChunk(chunk.payload()).bytes().size();
+                    receiver.arrives(Rig.ONE, chunk.kind(), chunk.payload());
+                    receiver.lanes.runAllButBackground();
+                }
+                deliver(take(receiver), sender);
+            }
+            assertThat(arrived).isEqualTo(bound);
+
+            receiver.lanes.pass(600_000_000L);
+            exchange(sender, receiver, envelope -> true);
+            assertInstalled(sender, receiver);
+        }
+    }
+
+    /** Leaves the first window among the messages that the sender has sent. */
+    private static void beginTransfer(Rig sender, Rig receiver) {
+        acceptOffers(receiver);
+        offer(sender);
+        deliver(take(sender), receiver);
+        deliver(take(receiver), sender);
+    }
+
+    private static void decideAndWantSnapshot(Rig rig, long position) {
+        rig.script(
+                (input, effects) -> {
+                    if (input instanceof Input.Received) {
+                        effects.decide(position, 1, Bytes.utf8("b"));
+                    } else if (input instanceof Input.Applied) {
+                        effects.takeSnapshot();
+                    }
+                });
+        rig.arrives(Rig.TWO, HostMessages.MESSAGE, Bytes.utf8("decide"));
+        rig.lanes.runAll();
     }
 
     /** Appends and decides commands of 1 MiB. */
