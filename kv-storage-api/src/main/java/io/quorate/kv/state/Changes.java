@@ -14,11 +14,15 @@ import java.util.Optional;
 /** The pending changes of a batch of commands, which later commands of the batch see. */
 final class Changes {
 
+    /** The approximate memory of a pending change without its bytes. */
+    private static final int OVERHEAD_BYTES = 128;
+
     private final KvStore store;
     private final RecentValues recent;
     private final List<PositionedOperation> operations = new ArrayList<>();
     private final Map<String, Overlay> families = new HashMap<>();
     private long position;
+    private long heldBytes;
 
     /** Begins without changes. */
     Changes(KvStore store, RecentValues recent) {
@@ -109,6 +113,17 @@ final class Changes {
 
     private void add(KvOperation operation) {
         operations.add(new PositionedOperation(position, operation));
+        heldBytes += OVERHEAD_BYTES;
+        if (operation instanceof KvOperation.Put put) {
+            heldBytes += (long) put.key().size() + put.value().size();
+        } else if (operation instanceof KvOperation.Delete delete) {
+            heldBytes += delete.key().size();
+        }
+    }
+
+    /** The approximate memory of the changes. */
+    long heldBytes() {
+        return heldBytes;
     }
 
     List<PositionedOperation> operations() {

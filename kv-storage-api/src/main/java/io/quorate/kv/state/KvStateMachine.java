@@ -51,7 +51,7 @@ public final class KvStateMachine implements StateMachine {
                                         new KvError.Invalid("the command is no operation")));
             }
         }
-        List<KvOutcome> outcomes = store.apply(commands);
+        List<KvOutcome> outcomes = store.applyInSteps(commands);
         int next = 0;
         for (int i = 0; i < results.length; i++) {
             if (results[i] == null) {

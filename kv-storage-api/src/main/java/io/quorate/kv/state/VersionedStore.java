@@ -24,6 +24,7 @@ import io.quorate.kv.program.Programs;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -34,9 +35,9 @@ import java.util.function.BiFunction;
  * A {@link KvStore} with versions, transactions, sessions and programs. A command's version is its
  * position.
  *
- * <p>{@link #apply}, {@link #skipTo}, {@link #snapshot} and {@link #restore} are called by one
- * thread at a time; queries by any thread at the same time. Exceptions of the store are passed on.
- * It does not own the store, but nothing else may write to it.
+ * <p>{@link #apply}, {@link #applyInSteps}, {@link #skipTo}, {@link #snapshot} and {@link #restore}
+ * are called by one thread at a time; queries by any thread at the same time. Exceptions of the
+ * store are passed on. It does not own the store, but nothing else may write to it.
  *
  * <p>Invariant: outcomes and contents depend on the commands and their positions alone. Everything
  * that decides about them is written to the store in one step with the data, so they are the same
@@ -48,6 +49,9 @@ public final class VersionedStore {
      * The most outdated versions that one command deletes: several, so that they do not pile up.
      */
     public static final int DELETED_PER_COMMAND = 4;
+
+    /** The size of changes at which a step of {@link #applyInSteps} ends. */
+    private static final long STEP_BYTES = 4 << 20;
 
     private static final System.Logger LOG = System.getLogger(VersionedStore.class.getName());
 
@@ -150,16 +154,36 @@ public final class VersionedStore {
      * @throws IllegalStateException if the store failed before
      */
     public List<KvOutcome> apply(List<PositionedCommand> commands) {
+        return apply(commands, Long.MAX_VALUE);
+    }
+
+    /**
+     * As {@link #apply}, but in bounded memory: a small command may delete thousands of keys or a
+     * large value. Each step stores whole commands, so a crash or a failure of the store may leave
+     * only the first commands applied.
+     */
+    public List<KvOutcome> applyInSteps(List<PositionedCommand> commands) {
+        return apply(commands, STEP_BYTES);
+    }
+
+    private List<KvOutcome> apply(List<PositionedCommand> commands, long stepBytes) {
         requireWhole();
         requireIncreasing(commands);
         commands.forEach(command -> programs.requireAvailable(command.command().action()));
-        if (commands.isEmpty()) {
-            return List.of();
+        List<KvOutcome> outcomes = new ArrayList<>(commands.size());
+        Iterator<PositionedCommand> rest = commands.iterator();
+        while (rest.hasNext()) {
+            applyStep(rest, stepBytes, outcomes);
         }
+        return outcomes;
+    }
+
+    private void applyStep(
+            Iterator<PositionedCommand> rest, long stepBytes, List<KvOutcome> outcomes) {
         whole = false;
         Changes changes = new Changes(store, recent);
-        List<KvOutcome> outcomes = new ArrayList<>(commands.size());
-        for (PositionedCommand command : commands) {
+        while (rest.hasNext() && changes.heldBytes() < stepBytes) {
+            PositionedCommand command = rest.next();
             changes.moveTo(command.position());
             establish(changes);
             outcomes.add(apply(command.position(), command.command(), changes));
@@ -170,7 +194,6 @@ public final class VersionedStore {
         whole = true;
         stats = statsOfNow();
         tellListeners();
-        return outcomes;
     }
 
     private void requireWhole() {

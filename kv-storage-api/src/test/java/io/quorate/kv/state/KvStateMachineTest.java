@@ -12,12 +12,16 @@ import io.quorate.kv.KvOperation;
 import io.quorate.kv.KvOperationCodec;
 import io.quorate.kv.KvOutcome;
 import io.quorate.kv.KvStore;
+import io.quorate.kv.Mutation;
+import io.quorate.kv.Transaction;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.IntStream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
@@ -25,6 +29,8 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class KvStateMachineTest {
 
@@ -88,6 +94,48 @@ class KvStateMachineTest {
             }
         }
         return results;
+    }
+
+    /** Each deletion is a command of a few bytes, whose changes hold about a megabyte. */
+    @ParameterizedTest
+    @CsvSource({"1, 1000000, 5", "4000, 0, 4"})
+    void largeDeletionsOfOneBatchAreStoredInSteps(int keys, int valueBytes, int perStep) {
+        List<Bytes> commands = new ArrayList<>();
+        IntStream.range(0, 20).forEach(range -> commands.add(fill(range, keys, valueBytes)));
+        IntStream.range(0, 20).forEach(range -> commands.add(clear(range)));
+        KvStore oneByOne = MemoryStores.open();
+        List<Bytes> expected = results(machine(oneByOne), commands, 1);
+
+        VersionedStore versioned = new VersionedStore(store);
+        List<Long> steps = new ArrayList<>();
+        versioned.addListener(() -> steps.add(versioned.appliedPosition()));
+        assertThat(results(new KvStateMachine(versioned), commands, 20)).isEqualTo(expected);
+
+        assertThat(store.digest()).isEqualTo(oneByOne.digest());
+        assertThat(steps)
+                .filteredOn(position -> position > 20)
+                .hasSize(20 / perStep)
+                .startsWith(20L + perStep);
+    }
+
+    private static Bytes fill(int range, int keys, int valueBytes) {
+        Bytes value = Bytes.wrap(new byte[valueBytes]);
+        List<Mutation> puts = new ArrayList<>();
+        for (int key = 0; key < keys; key++) {
+            puts.add(new Mutation.Put("default", Bytes.utf8(range + "/" + key), value));
+        }
+        return commit(puts);
+    }
+
+    private static Bytes clear(int range) {
+        Optional<Bytes> end = Optional.of(Bytes.utf8(range + "0"));
+        return commit(List.of(new Mutation.DeleteRange("default", Bytes.utf8(range + "/"), end)));
+    }
+
+    private static Bytes commit(List<Mutation> mutations) {
+        Transaction blind = new Transaction(OptionalLong.empty(), List.of(), List.of(), mutations);
+        return KvCommandCodec.encode(
+                new KvCommand(new KvCommand.Commit(blind), Optional.empty(), 7));
     }
 
     @Test

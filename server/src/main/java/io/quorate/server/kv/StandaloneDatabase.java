@@ -154,7 +154,7 @@ public final class StandaloneDatabase implements KvDatabase {
     private void apply(List<Write> batch) {
         List<KvOutcome> outcomes;
         try {
-            outcomes = store.apply(positioned(batch));
+            outcomes = store.applyInSteps(positioned(batch));
         } catch (RuntimeException | Error e) {
             // The state of the store is unknown until it is opened again: nothing more is written.
             LOG.error("the store failed; nothing is written until a restart", e);
