@@ -239,12 +239,14 @@ class CallsTest {
     void refusedChangeOfEngineIsNotSentAgainJustBeforeItsDeadline() {
         try (ScriptedNode node = new ScriptedNode("late:6", sink -> {});
                 AdminCalls calls = adminCalls(node.address(), Duration.ofSeconds(1))) {
-            node.refusalDelayMillis = 850;
+            node.refusalDelayMillis = 800;
             node.refusal = refused("NO_QUORUM");
             ChangeEngineRequest.Builder change =
                     ChangeEngineRequest.newBuilder().setEngine("paxos");
-            assertThatThrownBy(() -> new EngineCalls(calls).change(change))
-                    .isInstanceOf(KvClientException.class);
+            EngineCalls engine = new EngineCalls(calls);
+            // Loads the classes, which would otherwise use up the time of the change.
+            engine.present(calls.deadline());
+            assertThatThrownBy(() -> engine.change(change)).isInstanceOf(KvClientException.class);
             assertThat(node.versions).hasValue(1);
         }
     }
