@@ -20,9 +20,9 @@ import java.util.stream.Stream;
  * The process of a node: its number, and the time of its start. A PID alone may belong to another
  * program by now, which must never be stopped.
  *
- * <p>If the system provides the command line of a process, the time of its start does not matter:
- * on Linux it changes when the clock is set. The open output file of the process distinguishes a
- * moved folder from a copied one.
+ * <p>If the system provides the command line of a process, the time of its start need not match: on
+ * Linux it changes when the clock is set. The open output file of the process distinguishes a moved
+ * folder from a copied one.
  */
 final class PidFile {
 
@@ -116,11 +116,15 @@ final class PidFile {
         if (!Files.isReadable(words)) {
             return beganAt(process, began);
         }
+        Path output = described.resolve("fd/1");
+        // While a starting process replaces its program, its command line is empty or cut short.
+        if (isSame(output, log) && beganAt(process, began)) {
+            return true;
+        }
         try {
             String line = new String(Files.readAllBytes(words), Charset.defaultCharset());
             List<String> arguments = Arrays.asList(line.split("\0"));
-            return arguments.contains("--node=" + node)
-                    && isOfOurFolder(described.resolve("fd/1"), arguments);
+            return arguments.contains("--node=" + node) && isOfOurFolder(output, arguments);
         } catch (IOException e) {
             // It has ended since.
             return false;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.api.NodeId;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,6 +16,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PidFileTest {
 
@@ -32,16 +35,20 @@ class PidFileTest {
     void start() throws IOException {
         config = Files.createFile(directory.resolve("quorate.toml"));
         log = directory.resolve("node-1.log");
-        sleeper = node(config).start();
+        sleeper = startNode(config, Redirect.PIPE);
         file = directory.resolve("node-1.pid");
         pid = new PidFile(file, config, log, NODE);
     }
 
-    private static ProcessBuilder node(Path config) {
+    /** Returns when the process runs with its arguments. */
+    private static Process startNode(Path config, Redirect output) throws IOException {
         // Not the shell's last command, so that the shell stays, with its arguments.
-        List<String> command = new ArrayList<>(List.of("sh", "-c", "read line; exit", "java"));
+        List<String> command =
+                new ArrayList<>(List.of("sh", "-c", "echo >&2; read line; exit", "java"));
         command.addAll(PidFile.arguments(config, NODE));
-        return new ProcessBuilder(command);
+        Process process = new ProcessBuilder(command).redirectOutput(output).start();
+        assertThat(process.getErrorStream().read()).isEqualTo('\n');
+        return process;
     }
 
     @AfterEach
@@ -76,6 +83,26 @@ class PidFileTest {
         assertThat(untold.process()).isEmpty();
         Files.write(file, List.of(Long.toString(sleeper.pid())));
         assertThat(untold.process()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "setsid\0java\0-cp"})
+    void aProcessIsFoundWhileItReplacesItsProgram(String commandLine) throws IOException {
+        Path processes = directory.resolve("proc");
+        Path described = Files.createDirectories(processes.resolve(Long.toString(sleeper.pid())));
+        Files.writeString(described.resolve("cmdline"), commandLine);
+        Path output = Files.createDirectory(described.resolve("fd")).resolve("1");
+        Files.createSymbolicLink(output, Files.createFile(log));
+        PidFile starting = new PidFile(file, config, log, NODE, processes);
+        starting.write(sleeper.toHandle());
+        assertThat(starting.process()).contains(sleeper.toHandle());
+
+        Path copiedLog = Files.createFile(directory.resolve("copy.log"));
+        assertThat(new PidFile(file, config, copiedLog, NODE, processes).process())
+                .as("of a copy")
+                .isEmpty();
+        stepClock();
+        assertThat(starting.process()).as("that began at another time").isEmpty();
     }
 
     private void stepClock() throws IOException {
@@ -125,9 +152,9 @@ class PidFileTest {
         Path old = Files.createDirectory(directory.resolve("old"));
         Files.createFile(old.resolve("quorate.toml"));
         Process running =
-                node(old.resolve("quorate.toml"))
-                        .redirectOutput(old.resolve("node-1.log").toFile())
-                        .start();
+                startNode(
+                        old.resolve("quorate.toml"),
+                        Redirect.to(old.resolve("node-1.log").toFile()));
         try {
             in(old).write(running.toHandle());
             Path moved = Files.move(old, directory.resolve("moved"));
