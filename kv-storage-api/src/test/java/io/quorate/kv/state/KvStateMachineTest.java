@@ -1,6 +1,7 @@
 package io.quorate.kv.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Decision;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -116,6 +118,35 @@ class KvStateMachineTest {
                 .filteredOn(position -> position > 20)
                 .hasSize(20 / perStep)
                 .startsWith(20L + perStep);
+    }
+
+    @Test
+    void batchThatWasCutBetweenTwoStepsContinuesAfterARestart() {
+        List<Bytes> commands =
+                IntStream.range(0, 12).mapToObj(i -> fill(i % 3, 1, 1_000_000 + i)).toList();
+        KvStore uncut = MemoryStores.open();
+        results(machine(uncut), commands, 1);
+        AtomicInteger steps = new AtomicInteger();
+        KvStore failing =
+                MemoryStores.observed(
+                        store,
+                        method -> {
+                            if (method.equals("apply") && steps.incrementAndGet() == 2) {
+                                throw new IllegalStateException("the power fails");
+                            }
+                        });
+        assertThatThrownBy(() -> results(machine(failing), commands, 12))
+                .hasMessage("the power fails");
+        int stored = Math.toIntExact(store.appliedPosition());
+        assertThat(stored).isBetween(1, 11);
+
+        machine(store)
+                .apply(
+                        IntStream.range(stored, 12)
+                                .mapToObj(i -> new Decision(i + 1, 1, commands.get(i)))
+                                .toList());
+
+        assertThat(store.digest()).isEqualTo(uncut.digest());
     }
 
     private static Bytes fill(int range, int keys, int valueBytes) {

@@ -17,6 +17,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 
 /** Opens empty stores in memory. */
 final class MemoryStores {
@@ -32,6 +33,19 @@ final class MemoryStores {
                             case "digest", "snapshot", "view" -> method.invoke(unpacked(raw));
                             default -> invoke(method, raw, arguments);
                         };
+        return proxy(handler);
+    }
+
+    /** A store that tells the name of each method before it calls that of {@code raw}. */
+    static KvStore observed(KvStore raw, Consumer<String> beforeCall) {
+        return proxy(
+                (proxy, method, arguments) -> {
+                    beforeCall.accept(method.getName());
+                    return invoke(method, raw, arguments);
+                });
+    }
+
+    private static KvStore proxy(InvocationHandler handler) {
         return (KvStore)
                 Proxy.newProxyInstance(
                         KvStore.class.getClassLoader(), new Class<?>[] {KvStore.class}, handler);

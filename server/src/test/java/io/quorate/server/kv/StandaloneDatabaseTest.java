@@ -64,6 +64,31 @@ class StandaloneDatabaseTest {
     }
 
     @Test
+    void largeWritesOfOneBatchAreStoredInSteps() throws Exception {
+        FakeKvStore large = new FakeKvStore();
+        try (StandaloneDatabase unlimited =
+                new StandaloneDatabase(
+                        new VersionedStore(large),
+                        KvLimits.DEFAULT,
+                        Runnable::run,
+                        Runnable::run,
+                        () -> 9)) {
+            CountDownLatch goOn = new CountDownLatch(1);
+            large.beforeApply = () -> await(goOn);
+            Bytes value = Bytes.wrap(new byte[1_000_000]);
+            List<CompletableFuture<Long>> writes = new ArrayList<>();
+            for (int i = 0; i < 20; i++) {
+                KvOperation put = new KvOperation.Put("default", Bytes.utf8("k" + i), value);
+                writes.add(unlimited.write(put).toCompletableFuture());
+            }
+            goOn.countDown();
+
+            assertThat(get(writes.get(19))).isEqualTo(20);
+            assertThat(large.applies).as("steps of two batches at most").hasValueGreaterThan(3);
+        }
+    }
+
+    @Test
     void writeThatCannotBeDoneIsRefusedAndThoseBehindItGoOn() throws Exception {
         assertThat(failureOf(put("", "v"))).hasMessage("the key is empty");
         assertThat(failureOf(put("too long!", "v"))).isInstanceOf(KvException.class);
