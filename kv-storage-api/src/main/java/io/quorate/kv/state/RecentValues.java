@@ -1,14 +1,16 @@
 package io.quorate.kv.state;
 
 import io.quorate.api.Bytes;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.StampedLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last written values. They are the before-images of the next writes of their keys, which need
- * not read them from the store. Used by the applying thread.
+ * The last written values. They are the before-images of the next writes of their keys, and answer
+ * reads without the store. Any thread may call {@link #storedImage}; the rest belongs to the
+ * applying thread.
  *
  * <p>Invariant: the value of a key is the newest one, with pending changes. Old values are dropped,
  * so memory is bounded.
@@ -25,10 +27,30 @@ final class RecentValues {
     private static final int OVERHEAD_BYTES = 128;
 
     /** By column family and key. Entries here replace those in {@link #old}. */
-    private Map<String, Map<Bytes, Bytes>> young = new HashMap<>();
+    private volatile Map<String, Map<Bytes, Bytes>> young = new ConcurrentHashMap<>();
 
-    private Map<String, Map<Bytes, Bytes>> old = new HashMap<>();
+    private volatile Map<String, Map<Bytes, Bytes>> old = new ConcurrentHashMap<>();
     private long youngBytes;
+
+    /** Locked while the store may have other values. Readers never wait for it. */
+    private final StampedLock change = new StampedLock();
+
+    /** Called before values are written. */
+    void beginChange() {
+        change.asWriteLock().lock();
+    }
+
+    /** Called when the store has these values. After a failure, the change never ends. */
+    void endChange() {
+        change.asWriteLock().unlock();
+    }
+
+    /** The same as {@link #image}, but null unless the store has that value now. */
+    @Nullable Bytes storedImage(String family, Bytes key) {
+        long stamp = change.tryOptimisticRead();
+        Bytes image = image(family, key);
+        return change.validate(stamp) ? image : null;
+    }
 
     /** The before-image of the next write of a key, if it is known. */
     @Nullable Bytes image(String family, Bytes key) {
@@ -50,12 +72,13 @@ final class RecentValues {
             return;
         }
         Bytes image = Layout.image(value);
-        Bytes replaced = young.computeIfAbsent(family, name -> new HashMap<>()).put(key, image);
+        Bytes replaced =
+                young.computeIfAbsent(family, name -> new ConcurrentHashMap<>()).put(key, image);
         youngBytes +=
                 image.size() + (replaced == null ? OVERHEAD_BYTES + key.size() : -replaced.size());
         if (youngBytes > GENERATION_BYTES_MAX) {
             old = young;
-            young = new HashMap<>();
+            young = new ConcurrentHashMap<>();
             youngBytes = 0;
         }
     }
@@ -75,8 +98,10 @@ final class RecentValues {
     }
 
     void clear() {
+        beginChange();
         young.clear();
         old.clear();
         youngBytes = 0;
+        endChange();
     }
 }

@@ -111,7 +111,6 @@ public final class VersionedStore {
                     StateRecords.requireOurs(view, StateRecords.families(view));
                     established = StateRecords.exist(view);
                     history.load(view);
-                    recent.clear();
                     sessions.reset(meta.nowMillis());
                     programs.load(view);
                     programs.publish(meta.nowMillis());
@@ -181,6 +180,7 @@ public final class VersionedStore {
     private void applyStep(
             Iterator<PositionedCommand> rest, long stepBytes, List<KvOutcome> outcomes) {
         whole = false;
+        recent.beginChange();
         Changes changes = new Changes(store, recent);
         while (rest.hasNext() && changes.heldBytes() < stepBytes) {
             PositionedCommand command = rest.next();
@@ -190,6 +190,7 @@ public final class VersionedStore {
         }
         history.finish(sessions.nowMillis(), !programs.used().isEmpty(), changes);
         store(changes);
+        recent.endChange();
         programs.publish(sessions.nowMillis());
         whole = true;
         stats = statsOfNow();
@@ -352,7 +353,8 @@ public final class VersionedStore {
      */
     public Optional<Bytes> get(String columnFamily, Bytes key) {
         requireVisible(columnFamily);
-        return store.get(columnFamily, key);
+        Bytes image = recent.storedImage(columnFamily, key);
+        return image != null ? Layout.valueOf(image) : store.get(columnFamily, key);
     }
 
     /**
@@ -460,6 +462,7 @@ public final class VersionedStore {
     /** As {@link KvStore#restore}. */
     public void restore(long position, InputStream in) throws IOException {
         requireWhole();
+        recent.clear();
         restoring = true;
         try {
             store.restore(position, in);

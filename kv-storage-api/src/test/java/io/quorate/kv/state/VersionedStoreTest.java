@@ -1,20 +1,33 @@
 package io.quorate.kv.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.KvCommand;
 import io.quorate.kv.KvOperation;
 import io.quorate.kv.KvOutcome;
+import io.quorate.kv.KvStore;
 import io.quorate.kv.PositionedCommand;
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 class VersionedStoreTest {
 
-    private final VersionedStore versions = new VersionedStore(MemoryStores.open());
+    private Consumer<String> beforeStoreCall = method -> {};
+    private final VersionedStore versions =
+            new VersionedStore(
+                    MemoryStores.observed(
+                            MemoryStores.open(), method -> beforeStoreCall.accept(method)));
+
+    private Optional<Bytes> get() {
+        return versions.get("default", Bytes.utf8("k"));
+    }
 
     private static PositionedCommand put(long position) {
         return new PositionedCommand(
@@ -40,6 +53,49 @@ class VersionedStoreTest {
         assertThat(versions.apply(List.of(put(2)))).containsExactly(new KvOutcome.Done(2));
 
         assertThat(told).hasValue(2);
-        assertThat(versions.get("default", Bytes.utf8("k"))).contains(Bytes.utf8("v2"));
+        assertThat(get()).contains(Bytes.utf8("v2"));
+    }
+
+    @Test
+    void recentValueIsReadWithoutTheStore() {
+        versions.apply(List.of(put(1)));
+        List<String> calls = new ArrayList<>();
+        beforeStoreCall = calls::add;
+
+        assertThat(get()).contains(Bytes.utf8("v1"));
+        assertThat(calls).isEmpty();
+    }
+
+    @Test
+    void valueIsNotReadBeforeItIsStoredNorAfterTheStoreFailed() {
+        versions.apply(List.of(put(1)));
+        beforeStoreCall =
+                method -> {
+                    if (method.equals("apply")) {
+                        assertThat(get()).contains(Bytes.utf8("v1"));
+                        throw new IllegalStateException("disk full");
+                    }
+                };
+
+        assertThatThrownBy(() -> versions.apply(List.of(put(2)))).hasMessage("disk full");
+        assertThat(get()).contains(Bytes.utf8("v1"));
+    }
+
+    @Test
+    void restoredValueIsReadAsSoonAsTheStoreHasIt() throws IOException {
+        KvStore ahead = MemoryStores.open();
+        new VersionedStore(ahead).apply(List.of(put(1), put(2)));
+        versions.apply(List.of(put(1)));
+        List<Optional<Bytes>> whileLoading = new ArrayList<>();
+        beforeStoreCall =
+                method -> {
+                    if (method.equals("read")) {
+                        whileLoading.add(get());
+                    }
+                };
+
+        versions.restore(2, MemoryStores.snapshotOf(ahead));
+
+        assertThat(whileLoading).containsOnly(Optional.of(Bytes.utf8("v2")));
     }
 }
