@@ -118,9 +118,10 @@ final class PidFile {
         }
         Path output = described.resolve("fd/1");
         // While a starting process replaces its program, its command line is empty or cut short.
-        if (isSame(output, log) && beganAt(process, began)) {
-            return true;
-        }
+        return hasOurArguments(words, output) || (isSame(output, log) && beganAt(process, began));
+    }
+
+    private boolean hasOurArguments(Path words, Path output) {
         try {
             String line = new String(Files.readAllBytes(words), Charset.defaultCharset());
             List<String> arguments = Arrays.asList(line.split("\0"));
