@@ -347,7 +347,8 @@ public final class VersionedStore {
     }
 
     /**
-     * The value of a key, now.
+     * The value of a key, now. A recently written one comes from memory, so the store may not be
+     * asked.
      *
      * @throws KvException with {@link KvError.UnknownColumnFamily}
      */

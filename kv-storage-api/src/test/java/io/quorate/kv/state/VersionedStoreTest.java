@@ -10,6 +10,7 @@ import io.quorate.kv.KvOutcome;
 import io.quorate.kv.KvStore;
 import io.quorate.kv.PositionedCommand;
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -79,6 +80,8 @@ class VersionedStoreTest {
 
         assertThatThrownBy(() -> versions.apply(List.of(put(2)))).hasMessage("disk full");
         assertThat(get()).contains(Bytes.utf8("v1"));
+        assertThatThrownBy(() -> versions.restore(2, InputStream.nullInputStream()))
+                .hasMessageStartingWith("the store failed");
     }
 
     @Test
