@@ -78,7 +78,8 @@ final class PaxosSettings {
                         300_000,
                         1,
                         1_000_000_000,
-                        "How many slots are applied between two snapshots. Fewer"
+                        "How many slots are applied between two snapshots; up to four"
+                                + " times as many for a state of 256 MiB or more. Fewer"
                                 + " suffice once they exceed both 64 MiB and the last snapshot,"
                                 + " or a quarter of that while writes pause."),
                 Setting.number(

@@ -123,7 +123,8 @@ final class RaftSettings {
                         300_000,
                         1,
                         1_000_000_000,
-                        "How many entries are applied between two snapshots. Fewer"
+                        "How many entries are applied between two snapshots; up to four"
+                                + " times as many for a state of 256 MiB or more. Fewer"
                                 + " suffice once they exceed both 64 MiB and the last snapshot,"
                                 + " or a quarter of that while writes pause."),
                 Setting.number(

@@ -10,6 +10,7 @@ import io.quorate.paxos.core.PaxosMessage.Learned;
 import io.quorate.paxos.core.PaxosMessage.SnapshotNote;
 import io.quorate.runtime.Effects;
 import io.quorate.runtime.core.LogTail;
+import io.quorate.runtime.core.SnapshotInterval;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -29,6 +30,7 @@ final class CatchUp {
     private final Learner learner;
     private final NodeId self;
     private final Configurations configurations;
+    private final SnapshotInterval interval;
 
     private int nextPeer;
     private int quietTicks;
@@ -49,12 +51,17 @@ final class CatchUp {
         this.learner = node.learner();
         this.configurations = node.configurations();
         this.self = node.self();
+        this.interval = new SnapshotInterval(config.snapshotSlots());
         int others = configurations.others(self).size();
         this.nextPeer = others == 0 ? 0 : random.nextInt(others);
     }
 
-    void restored(long position) {
-        snapshotPosition = position;
+    /** A snapshot was restored, taken or installed. It may be older than the newest one. */
+    void note(SnapshotInfo snapshot) {
+        if (snapshot.position() > snapshotPosition) {
+            snapshotPosition = snapshot.position();
+            interval.follow(snapshot);
+        }
     }
 
     long snapshotPosition() {
@@ -135,7 +142,7 @@ final class CatchUp {
     void onSnapshotInstalled(SnapshotInfo snapshot, Effects<PaxosMessage> effects) {
         long position = snapshot.position();
         installingFrom = null;
-        snapshotPosition = Math.max(snapshotPosition, position);
+        note(snapshot);
         if (position > learner.decided()) {
             long promised = acceptor.promised();
             long newest = acceptor.slots().newest();
@@ -240,16 +247,17 @@ final class CatchUp {
 
     void onApplied(Effects<PaxosMessage> effects) {
         long last = Math.max(snapshotPosition, snapshotAskedAt);
-        if (learner.applied() - last >= config.snapshotSlots()) {
+        if (interval.isOver(learner.applied() - last)) {
             snapshotAskedAt = learner.applied();
             effects.takeSnapshot();
         }
     }
 
-    void onSnapshotTaken(long position, Effects<PaxosMessage> effects) {
+    void onSnapshotTaken(SnapshotInfo snapshot, Effects<PaxosMessage> effects) {
+        long position = snapshot.position();
         long applied = learner.applied();
         check(position <= applied, "applied in order: snapshot %d, applied %d", position, applied);
-        snapshotPosition = Math.max(snapshotPosition, position);
+        note(snapshot);
         long least = Math.max(acceptor.trimmed(), position - config.keptSlots());
         long upTo = LogTail.lastDropped(position, least, this::bytesAt);
         acceptor.trim(upTo, learner.decided(), effects);

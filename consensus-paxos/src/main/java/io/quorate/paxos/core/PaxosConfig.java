@@ -13,7 +13,7 @@ import io.quorate.runtime.core.Priority;
  * @param batchBytes how many bytes of values one message or record has, unless one value has more
  * @param cacheBytes how many bytes of decided values stay in memory
  * @param applyAheadBytes how many bytes of values are handed to the state machine and not applied
- * @param snapshotSlots after how many applied slots a snapshot is taken
+ * @param snapshotSlots after how many applied slots a snapshot of a small state is taken
  * @param keptSlots how many slots stay behind a snapshot
  * @param priority 0: never leads; the higher, the sooner, up to {@link Priority#MAX}
  * @param leasePercent how much of the time of a lease promise a leader relies on, in percent; 0

@@ -128,7 +128,7 @@ public final class PaxosCore implements ProtocolCore<PaxosMessage>, PaxosMessage
                             String.valueOf(e.getMessage()))
                     .asException();
         }
-        catchUp.restored(snapshot.position());
+        catchUp.note(snapshot);
     }
 
     @Override
@@ -254,7 +254,7 @@ public final class PaxosCore implements ProtocolCore<PaxosMessage>, PaxosMessage
 
     @Override
     public void onSnapshotTaken(SnapshotInfo snapshot, Effects<PaxosMessage> effects) {
-        catchUp.onSnapshotTaken(snapshot.position(), effects);
+        catchUp.onSnapshotTaken(snapshot, effects);
     }
 
     @Override

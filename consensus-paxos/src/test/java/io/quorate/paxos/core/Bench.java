@@ -49,6 +49,7 @@ final class Bench implements Effects<PaxosMessage> {
 
     int leasesEnded;
     boolean snapshotAccepted;
+    boolean snapshotWanted;
     long released;
 
     private final NodeId self;
@@ -359,7 +360,9 @@ final class Bench implements Effects<PaxosMessage> {
     }
 
     @Override
-    public void takeSnapshot() {}
+    public void takeSnapshot() {
+        snapshotWanted = true;
+    }
 
     @Override
     public void sendSnapshot(NodeId to, PaxosMessage message) {

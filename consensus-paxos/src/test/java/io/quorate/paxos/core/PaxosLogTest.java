@@ -17,6 +17,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusException;
+import io.quorate.api.SnapshotInfo;
 import io.quorate.paxos.core.PaxosMessage.Accept;
 import io.quorate.paxos.core.PaxosMessage.Accepted;
 import io.quorate.paxos.core.PaxosMessage.Learn;
@@ -143,6 +144,22 @@ class PaxosLogTest {
         }
         bench.core.onSnapshotTaken(Bench.snapshot(20), bench);
         assertThat(bench.core.acceptor().trimmed()).isEqualTo(17);
+    }
+
+    @Test
+    void aLargeStateIsWrittenLessOften() {
+        Bench bench = Bench.of(3);
+        for (int slot = 1; slot <= 2_001; slot++) {
+            bench.receive(N2, new Learned(List.of(item(slot, B2, "v")), slot));
+            bench.sync();
+            assertThat(bench.snapshotWanted).as("before slot %d", slot).isFalse();
+            bench.applied(slot);
+            if (slot == 1) {
+                Bytes header = Bench.snapshot(1).header();
+                bench.core.onSnapshotTaken(new SnapshotInfo(1, header, 256 << 20, 0), bench);
+            }
+        }
+        assertThat(bench.snapshotWanted).isTrue();
     }
 
     @Test

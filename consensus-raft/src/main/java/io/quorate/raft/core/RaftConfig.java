@@ -78,7 +78,7 @@ public record RaftConfig(Timing timing, Elections elections, Flow flow, Retentio
      * How many entries are kept.
      *
      * @param cachedBytesMax bytes of entries kept in memory
-     * @param snapshotEntries how many entries are applied between two snapshots
+     * @param snapshotEntries how many entries are applied between two snapshots of a small state
      * @param keptEntries how many entries stay behind a snapshot, for peers that are a little
      *     behind
      */

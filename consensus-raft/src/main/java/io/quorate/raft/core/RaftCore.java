@@ -55,6 +55,7 @@ public final class RaftCore implements ProtocolCore<RaftMessage> {
     @Override
     public void restore(SnapshotInfo snapshot) {
         recovery.onSnapshot(snapshot);
+        snapshots.note(snapshot);
     }
 
     @Override
@@ -65,7 +66,6 @@ public final class RaftCore implements ProtocolCore<RaftMessage> {
     @Override
     public void start(long applied, Effects<RaftMessage> effects) {
         recovery.finish(applied, node.configurations(), effects);
-        snapshots.begin(recovery.snapshotIndex(), recovery.snapshotTerm());
         node.terms().begin(recovery.hardState(), recovery.snapshotTerm(), effects);
         if (node.life() > 1) {
             node.leasePromise().make(node.now());

@@ -97,10 +97,6 @@ final class Recovery implements Records.Reader {
         return hardState;
     }
 
-    long snapshotIndex() {
-        return snapshotIndex;
-    }
-
     long snapshotTerm() {
         return snapshot == null ? 0 : snapshot.term();
     }

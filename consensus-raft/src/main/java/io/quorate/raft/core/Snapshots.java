@@ -6,6 +6,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.runtime.Effects;
 import io.quorate.runtime.core.LogTail;
+import io.quorate.runtime.core.SnapshotInterval;
 
 /** The newest snapshot, and the compaction of the log behind it (§7). */
 final class Snapshots {
@@ -15,6 +16,7 @@ final class Snapshots {
     private final Loads loads;
     private final Configurations configurations;
     private final Terms terms;
+    private final SnapshotInterval interval;
     private long index;
     private long term;
     private long nextTick;
@@ -31,6 +33,7 @@ final class Snapshots {
         this.loads = loads;
         this.configurations = configurations;
         this.terms = terms;
+        this.interval = new SnapshotInterval(config.retention().snapshotEntries());
     }
 
     /** The last entry in the newest snapshot; 0 if there is none. */
@@ -43,27 +46,21 @@ final class Snapshots {
         return term;
     }
 
-    /** The snapshot that this node starts with. */
-    void begin(long snapshotIndex, long snapshotTerm) {
-        index = snapshotIndex;
-        term = snapshotTerm;
-    }
-
     void takeIfDue(long applied, long now, Effects<RaftMessage> effects) {
-        boolean due = applied - index >= config.retention().snapshotEntries();
-        if (due && now >= nextTick) {
+        if (interval.isOver(applied - index) && now >= nextTick) {
             nextTick = now + config.timing().electionTicksMax();
             effects.takeSnapshot();
         }
     }
 
-    /** A snapshot was taken or installed. It may be older than the newest one. */
+    /** A snapshot was restored, taken or installed. It may be older than the newest one. */
     void note(SnapshotInfo snapshot) {
         if (snapshot.position() > index) {
             long newTerm = SnapshotHeader.decode(snapshot.header()).term();
             check(newTerm >= term, "a snapshot of term %d follows one of term %d", newTerm, term);
             index = snapshot.position();
             term = newTerm;
+            interval.follow(snapshot);
         }
     }
 

@@ -20,6 +20,18 @@ class SnapshotMistakesTest {
     }
 
     @Test
+    void aLargeStateIsWrittenLessOften() {
+        SnapshotInfo large = new SnapshotInfo(5, snapshot(5, 1).header(), 256 << 20, 0);
+        TestNode node = TestNode.of(3).restarted(Optional.of(large), 5).leadAndCommit();
+        for (int i = 7; i <= 2_005; i++) {
+            node.propose(i, "c").durable().accept(2);
+        }
+
+        assertThat(node.applied(2_004).effects.snapshotWanted).isFalse();
+        assertThat(node.applied(2_005).effects.snapshotWanted).isTrue();
+    }
+
+    @Test
     void aSnapshotOfAnOlderTermDoesNotLowerTheTerm() {
         TestNode node = TestNode.of(3).receive(2, append(9, 0, 0, 0));
         node.installed(2, snapshot(5, 4)).durable();
