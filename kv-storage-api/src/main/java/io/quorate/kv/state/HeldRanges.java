@@ -15,7 +15,7 @@ final class HeldRanges implements HeldVersion {
     private final HeldState state;
     private final long version;
     private final Executor readers;
-    private final HistoryIndex index = new HistoryIndex();
+    private final HistoryIndex index = HistoryIndex.ofHeldState();
 
     HeldRanges(HeldState state, long version, Executor readers) {
         this.state = state;

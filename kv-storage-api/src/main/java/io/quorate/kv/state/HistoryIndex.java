@@ -9,9 +9,23 @@ final class HistoryIndex {
     /** Readers further back have their own index, so that the others do not wait while it fills. */
     private static final long NEAR_VERSIONS = 4_096;
 
-    private final WrittenKeys keys = new WrittenKeys();
+    private final WrittenKeys keys;
     private final Shared near = new Shared();
     private final Shared far = new Shared();
+
+    /** An index of a state that changes. */
+    HistoryIndex() {
+        this(false);
+    }
+
+    private HistoryIndex(boolean isHeld) {
+        this.keys = new WrittenKeys(isHeld);
+    }
+
+    /** An index of a {@link io.quorate.kv.HeldState}. */
+    static HistoryIndex ofHeldState() {
+        return new HistoryIndex(true);
+    }
 
     WrittenKeys keys() {
         return keys;

@@ -32,6 +32,10 @@ final class WrittenKeys {
     /** By the version that created the column family. */
     private final Map<Long, TreeMap<Bytes, Long>> families = new HashMap<>();
 
+    /** Whether all views show one held state, to whose history nothing is added. */
+    private final boolean isHeld;
+
+    private boolean wasRead;
     private long after;
     private long through;
 
@@ -40,6 +44,10 @@ final class WrittenKeys {
 
     /** How many were read since then. */
     private long added;
+
+    WrittenKeys(boolean isHeld) {
+        this.isHeld = isHeld;
+    }
 
     /**
      * The first keys in a range that were written above a version.
@@ -56,7 +64,11 @@ final class WrittenKeys {
             KeyRange range,
             boolean reverse,
             int most) {
-        readUpTo(view, version);
+        // To find the end of a held history, RocksDB steps over all that was written since.
+        if (!isHeld || !wasRead || version < after) {
+            readUpTo(view, version);
+            wasRead = true;
+        }
         List<Bytes> keys = new ArrayList<>();
         for (Map.Entry<Bytes, Long> written : part(incarnation, range, reverse).entrySet()) {
             if (written.getValue() > version) {

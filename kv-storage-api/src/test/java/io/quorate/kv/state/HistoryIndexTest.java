@@ -3,6 +3,7 @@ package io.quorate.kv.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
+import io.quorate.kv.HeldState;
 import io.quorate.kv.KeyRange;
 import io.quorate.kv.KvCommand;
 import io.quorate.kv.KvCursor;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /** Readers with views of different age, which share what they know about the history. */
@@ -101,6 +103,56 @@ class HistoryIndexTest {
         State later = State.at(101);
         assertThat(later.read(100, 100, shared)).isEqualTo(then);
         assertThat(later.read(100, 101, shared)).isEqualTo(then);
+    }
+
+    @Test
+    void theHistoryOfAHeldStateIsSearchedOnce() {
+        KvStore store = State.at(120).store;
+        List<String> searched = new ArrayList<>();
+        HeldState state =
+                new HeldState() {
+                    @Override
+                    public <T> T read(Function<KvView, T> query) {
+                        return store.read(view -> query.apply(new Traced(view, searched)));
+                    }
+
+                    @Override
+                    public void close() {}
+                };
+        HeldRanges held = new HeldRanges(state, 100, Runnable::run);
+        RangeQuery unwritten = RangeQuery.prefix(MAIN, Bytes.utf8("z"), 10);
+
+        held.range(unwritten).toCompletableFuture().join();
+        assertThat(searched).contains(Layout.FAMILY);
+        searched.clear();
+        held.range(unwritten).toCompletableFuture().join();
+        assertThat(searched).containsOnly(MAIN);
+        assertThat(held.range(ALL))
+                .isCompletedWithValue(State.at(100).read(100, 100, new HistoryIndex()));
+    }
+
+    /** Notes the column family of each cursor. */
+    private record Traced(KvView view, List<String> searched) implements KvView {
+        @Override
+        public long position() {
+            return view.position();
+        }
+
+        @Override
+        public List<String> columnFamilies() {
+            return view.columnFamilies();
+        }
+
+        @Override
+        public Optional<Bytes> get(String columnFamily, Bytes key) {
+            return view.get(columnFamily, key);
+        }
+
+        @Override
+        public KvCursor cursor(String columnFamily) {
+            searched.add(columnFamily);
+            return view.cursor(columnFamily);
+        }
     }
 
     @Test
