@@ -69,7 +69,7 @@ class HistoryIndexTest {
         RangeResult read(long version, long position, HistoryIndex known) {
             return store.read(
                     view ->
-                            new PastReader(new Late(view, position), known, MAIN, version)
+                            new PastReader(new TestView(view, position), known, MAIN, version)
                                     .range(ALL));
         }
 
@@ -80,7 +80,12 @@ class HistoryIndexTest {
         }
     }
 
-    private record Late(KvView view, long position) implements KvView {
+    /** A view that tells a given position, and notes the column family of each cursor. */
+    private record TestView(KvView view, long position, List<String> searched) implements KvView {
+        TestView(KvView view, long position) {
+            this(view, position, new ArrayList<>());
+        }
+
         @Override
         public List<String> columnFamilies() {
             return view.columnFamilies();
@@ -93,6 +98,7 @@ class HistoryIndexTest {
 
         @Override
         public KvCursor cursor(String columnFamily) {
+            searched.add(columnFamily);
             return view.cursor(columnFamily);
         }
     }
@@ -113,7 +119,8 @@ class HistoryIndexTest {
                 new HeldState() {
                     @Override
                     public <T> T read(Function<KvView, T> query) {
-                        return store.read(view -> query.apply(new Traced(view, searched)));
+                        return store.read(
+                                view -> query.apply(new TestView(view, view.position(), searched)));
                     }
 
                     @Override
@@ -129,30 +136,6 @@ class HistoryIndexTest {
         assertThat(searched).containsOnly(MAIN);
         assertThat(held.range(ALL))
                 .isCompletedWithValue(State.at(100).read(100, 100, new HistoryIndex()));
-    }
-
-    /** Notes the column family of each cursor. */
-    private record Traced(KvView view, List<String> searched) implements KvView {
-        @Override
-        public long position() {
-            return view.position();
-        }
-
-        @Override
-        public List<String> columnFamilies() {
-            return view.columnFamilies();
-        }
-
-        @Override
-        public Optional<Bytes> get(String columnFamily, Bytes key) {
-            return view.get(columnFamily, key);
-        }
-
-        @Override
-        public KvCursor cursor(String columnFamily) {
-            searched.add(columnFamily);
-            return view.cursor(columnFamily);
-        }
     }
 
     @Test
