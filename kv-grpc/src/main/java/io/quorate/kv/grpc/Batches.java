@@ -6,6 +6,7 @@ import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.Message;
 import com.google.protobuf.UnsafeByteOperations;
 import com.google.protobuf.WireFormat;
+import io.grpc.Drainable;
 import io.grpc.KnownLength;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
@@ -13,6 +14,7 @@ import io.quorate.kv.v1.CallBatch;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -144,11 +146,23 @@ final class Batches {
         return in;
     }
 
+    /** gRPC would copy any other stream through a new buffer of 8 KiB, however small the batch. */
+    private static final class Outgoing extends ByteArrayInputStream implements Drainable {
+        Outgoing(byte[] message) {
+            super(message);
+        }
+
+        @Override
+        public int drainTo(OutputStream target) throws IOException {
+            return (int) transferTo(target);
+        }
+    }
+
     /** A message as it is on the wire. */
     private static final class Whole implements MethodDescriptor.Marshaller<byte[]> {
         @Override
         public InputStream stream(byte[] message) {
-            return new ByteArrayInputStream(message);
+            return new Outgoing(message);
         }
 
         @Override
