@@ -90,9 +90,10 @@ final class SnapshotSender<M> {
         outbox.send(Channel.BULK, to, HostMessages.OFFER, sending.offer);
     }
 
-    /** Whether a peer is fetching a snapshot. */
+    /** Whether a peer is fetching a snapshot. Each batch asks, and mostly nothing is being sent. */
     boolean isFetched() {
-        return sendings.values().stream().anyMatch(sending -> sending.fetched);
+        return !sendings.isEmpty()
+                && sendings.values().stream().anyMatch(sending -> sending.fetched);
     }
 
     /** A new snapshot is current, so running transfers cannot finish. */
