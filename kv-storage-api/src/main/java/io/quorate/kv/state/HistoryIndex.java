@@ -22,7 +22,7 @@ final class HistoryIndex {
         this.keys = new WrittenKeys(isHeld);
     }
 
-    /** An index of a {@link io.quorate.kv.HeldState}. */
+    /** An index for readers of one version of a {@link io.quorate.kv.HeldState}. */
     static HistoryIndex ofHeldState() {
         return new HistoryIndex(true);
     }

@@ -32,7 +32,7 @@ final class WrittenKeys {
     /** By the version that created the column family. */
     private final Map<Long, TreeMap<Bytes, Long>> families = new HashMap<>();
 
-    /** Whether all views show one held state, to whose history nothing is added. */
+    /** Whether all calls read one version of one held state, whose history does not grow. */
     private final boolean isHeld;
 
     private boolean wasRead;
@@ -65,7 +65,7 @@ final class WrittenKeys {
             boolean reverse,
             int most) {
         // To find the end of a held history, RocksDB steps over all that was written since.
-        if (!isHeld || !wasRead || version < after) {
+        if (!isHeld || !wasRead) {
             readUpTo(view, version);
             wasRead = true;
         }
