@@ -56,6 +56,8 @@ final class ScriptedNode implements AutoCloseable {
     /** How many requests for a version it answers before its connection breaks a rule. */
     volatile int versionsMax = Integer.MAX_VALUE;
 
+    final ScriptedMembers members = new ScriptedMembers();
+
     ScriptedNode(String address, Consumer<KvSink<WatchReply>> script) {
         this(address, script, (request, sink) -> KvStream.NOTHING);
     }

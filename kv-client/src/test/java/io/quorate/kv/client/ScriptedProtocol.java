@@ -1,7 +1,7 @@
 package io.quorate.kv.client;
 
 import com.google.protobuf.Message;
-import io.quorate.admin.v1.MembersReply;
+import io.quorate.admin.v1.ChangeMembersRequest;
 import io.quorate.api.Setting;
 import io.quorate.kv.protocol.FrontEndContext;
 import io.quorate.kv.protocol.KvConnection;
@@ -57,15 +57,16 @@ public final class ScriptedProtocol implements KvProtocol {
 
     private record Connection(ScriptedNode node, boolean mayBeForwarded) implements KvConnection {
 
-        // Only versions and signs of life are asked for.
+        // Only members, versions and signs of life are asked for.
         @SuppressWarnings("unchecked")
         @Override
         public <Q extends Message, A extends Message> CompletableFuture<A> call(
                 KvMethod<Q, A> method, Q request, long timeoutNanos) {
             if (method == KvMethod.MEMBERS) {
-                MembersReply.Builder members = MembersReply.newBuilder();
-                members.getEngineBuilder().setName("raft");
-                return CompletableFuture.completedFuture((A) members.build());
+                return (CompletableFuture<A>) node.members.list();
+            }
+            if (method == KvMethod.CHANGE_MEMBERS) {
+                return (CompletableFuture<A>) node.members.change((ChangeMembersRequest) request);
             }
             return method == KvMethod.PING
                     ? CompletableFuture.completedFuture(method.reply())
