@@ -13,20 +13,12 @@ import static io.quorate.testkit.transport.TransportRig.problem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Metadata;
-import io.grpc.Server;
-import io.grpc.ServerCall;
-import io.grpc.ServerServiceDefinition;
-import io.grpc.netty.NettyServerBuilder;
 import io.quorate.api.Channel;
 import io.quorate.api.Transport;
 import io.quorate.testkit.transport.TransportRig;
-import io.quorate.transport.grpc.v1.Beat;
 import io.quorate.transport.net.Greeting;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -38,39 +30,19 @@ class WrongServerTest {
 
     private final TransportRig rig = new TransportRig(new GrpcTransportProvider());
     private final AtomicInteger batches = new AtomicInteger();
-    private Server server;
+    private StubPeer peer;
 
     @AfterEach
-    void close() throws InterruptedException {
+    void close() {
         rig.close();
-        server.shutdownNow().awaitTermination(5, TimeUnit.SECONDS);
+        peer.close();
     }
 
     private Transport callServerThatAnswers(Metadata answer) throws IOException {
-        ServerServiceDefinition.Builder service = ServerServiceDefinition.builder(Wire.DESCRIPTOR);
-        for (Channel channel : Channel.values()) {
-            service.addMethod(Wire.receiving(channel), (call, headers) -> accept(call, answer));
-        }
-        server =
-                NettyServerBuilder.forAddress(
-                                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-                        .addService(service.build())
-                        .build()
-                        .start();
+        peer = new StubPeer(() -> answer, (batch, call) -> batches.incrementAndGet());
         Transport one = rig.start(ONE, new TransportRig.Arrivals(), QUICK);
-        point(one, TWO, "localhost:" + server.getPort());
+        point(one, TWO, peer.address());
         return one;
-    }
-
-    private ServerCall.Listener<RawBatch> accept(ServerCall<RawBatch, Beat> call, Metadata answer) {
-        call.sendHeaders(answer);
-        call.request(10);
-        return new ServerCall.Listener<>() {
-            @Override
-            public void onMessage(RawBatch batch) {
-                batches.incrementAndGet();
-            }
-        };
     }
 
     private void assertRefused(Transport one, String why) {
