@@ -6,6 +6,7 @@ module io.quorate.api {
 
     exports io.quorate.api;
 
+    uses io.quorate.api.CheckpointFormat;
     uses io.quorate.api.EngineProvider;
     uses io.quorate.api.StorageProvider;
     uses io.quorate.api.TransportProvider;

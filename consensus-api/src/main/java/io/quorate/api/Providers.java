@@ -38,6 +38,11 @@ public final class Providers<P extends Provider> {
         return load("storage", ServiceLoader.load(StorageProvider.class));
     }
 
+    /** The formats of checkpoints there are. */
+    public static Providers<CheckpointFormat> checkpointFormats() {
+        return load("checkpoint format", ServiceLoader.load(CheckpointFormat.class));
+    }
+
     /**
      * Collects the providers that {@code loader} finds.
      *

@@ -4,10 +4,15 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * The snapshots of one group on this node. At most one is current; making one current removes older
  * ones as soon as they are not being read.
+ *
+ * <p>A snapshot is stored as a stream of bytes, or as a {@link Checkpoint}. The size and checksum
+ * of a checkpoint are those of its list of files. Peers only get streams: see {@link
+ * #transferable}.
  *
  * <p>Methods block on the disk, so call them on a separate thread. Every method can be called by
  * any thread; a {@link Draft} by one.
@@ -25,6 +30,22 @@ public interface SnapshotStore {
      * another one, even at the same position.
      */
     default boolean isDamaged() {
+        return false;
+    }
+
+    /**
+     * The current snapshot as a stream, to be offered to a peer. A checkpoint is exported first, in
+     * the background; this call starts that, and is empty until it is done.
+     */
+    default Optional<SnapshotInfo> transferable() {
+        return current();
+    }
+
+    /**
+     * Whether an export is being written or was used lately. A new snapshot would end it. Never
+     * blocks.
+     */
+    default boolean isExporting() {
         return false;
     }
 
@@ -48,7 +69,7 @@ public interface SnapshotStore {
     /**
      * A piece of the current snapshot.
      *
-     * @param info which one must be current
+     * @param info as {@link #transferable} has returned it
      * @param offset from which byte on, 0 to {@link SnapshotInfo#size}
      * @param bytesMax how much at most
      * @return the bytes; empty at the end
@@ -57,8 +78,9 @@ public interface SnapshotStore {
     Bytes read(SnapshotInfo info, long offset, int bytesMax) throws IOException;
 
     /**
-     * The state in the current snapshot. The stream checks the bytes as they pass: at the end it
-     * throws if the checksum is wrong, so the data is valid only after the end was read.
+     * The state in the current snapshot, as {@link StateMachine#restore} takes it. The stream
+     * checks the bytes as they pass: at the end it throws if the checksum is wrong, so the data is
+     * valid only after the end was read.
      *
      * @throws IOException if it cannot be opened, or is no longer there
      */
@@ -70,7 +92,21 @@ public interface SnapshotStore {
         /** Takes the bytes of the state, from {@link #size} on. */
         OutputStream out();
 
-        /** The number of bytes that it has already. */
+        /**
+         * Stores the {@link StateSnapshot#checkpoint} of a state, instead of bytes from {@link
+         * #out}.
+         *
+         * @param isCancelled polled while files are copied; true makes this throw
+         * @return false, and nothing is stored, if the state has no checkpoint, this store keeps
+         *     none, or the copies fail their check
+         * @throws IOException if the files cannot be copied
+         */
+        default boolean addCheckpoint(StateSnapshot state, BooleanSupplier isCancelled)
+                throws IOException {
+            return false;
+        }
+
+        /** The number of bytes that it has already, with the files that it has copied. */
         long size();
 
         /**

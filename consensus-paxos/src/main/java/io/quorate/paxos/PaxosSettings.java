@@ -79,9 +79,10 @@ final class PaxosSettings {
                         1,
                         1_000_000_000,
                         "How many slots are applied between two snapshots; up to four"
-                                + " times as many for a state of 256 MiB or more. Fewer"
-                                + " suffice once they exceed both 64 MiB and the last snapshot,"
-                                + " or a quarter of that while writes pause."),
+                                + " times as many if one holds a whole state of 256 MiB or more."
+                                + " Fewer suffice once they exceed both 64 MiB and what the last"
+                                + " snapshot wrote (four times that, up to 512 MiB), or a quarter"
+                                + " as much while writes pause."),
                 Setting.number(
                         KEPT,
                         10_000,

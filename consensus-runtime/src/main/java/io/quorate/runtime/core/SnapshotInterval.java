@@ -3,9 +3,9 @@ package io.quorate.runtime.core;
 import io.quorate.api.SnapshotInfo;
 
 /**
- * The number of positions between two snapshots. A snapshot writes the whole state, so a large
- * state gets a longer interval: the configured one, and that again for each 256 MiB. It is limited,
- * because a core keeps a little memory for each position.
+ * The number of positions between two snapshots. A stream holds the whole state, so a large one
+ * gets a longer interval: the configured one, and that again for each 256 MiB. It is limited,
+ * because a core keeps a little memory for each position. A checkpoint counts as small.
  */
 public final class SnapshotInterval {
 

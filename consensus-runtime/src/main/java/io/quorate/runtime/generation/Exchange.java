@@ -189,7 +189,10 @@ final class Exchange {
         if (present.number() > asked.generation()) {
             // The old engine's log, while it is there, is the cheaper way to catch up.
             boolean lends = succession.chain().formers().isEmpty() && namesPresentMembers();
-            SnapshotInfo snapshot = lends ? site.places().snapshotOf(present).orElse(null) : null;
+            SnapshotInfo snapshot =
+                    lends && site.places().snapshotOf(present).isPresent()
+                            ? site.places().snapshots(present).transferable().orElse(null)
+                            : null;
             send(to, new Control.Here(present, snapshot));
         }
     }

@@ -70,7 +70,7 @@ final class StateLender {
             }
         }
         end(to);
-        SnapshotInfo current = store.current().orElse(null);
+        SnapshotInfo current = store.transferable().orElse(null);
         if (current == null || current.position() != fetch.position()) {
             return null;
         }

@@ -3,13 +3,15 @@ package io.quorate.runtime.host;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides when the size of the log calls for a snapshot: after 64 MiB of records, or after the size
- * of the last snapshot if that is larger. So the log, and the writes for snapshots, stay in
- * proportion to the state. A quarter is enough once writes pause, when a snapshot delays nobody.
+ * Decides when the size of the log calls for a snapshot: after 64 MiB of records, or after four
+ * times the bytes that the last snapshot wrote. Above 512 MiB, as many bytes are enough, which
+ * saves disk space. So snapshots write less than the log does. A quarter is enough once writes
+ * pause, when a snapshot delays nobody.
  */
 final class SnapshotSchedule {
 
-    private static final long LOG_BYTES_MAX = 64 << 20;
+    private static final long LOG_BYTES_MIN = 64 << 20;
+    private static final long LARGE_LOG_BYTES = 512 << 20;
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private long countedFrom;
@@ -38,7 +40,10 @@ final class SnapshotSchedule {
     }
 
     boolean isDue(long lastSnapshotBytes) {
-        long limit = Math.max(LOG_BYTES_MAX, lastSnapshotBytes);
+        long limit =
+                Math.max(
+                        Math.max(LOG_BYTES_MIN, lastSnapshotBytes),
+                        Math.min(LARGE_LOG_BYTES, 4 * lastSnapshotBytes));
         return logBytes - countedFrom > (paused ? limit / 4 : limit);
     }
 }

@@ -9,9 +9,11 @@ import io.quorate.runtime.Input;
 import io.quorate.runtime.Invariant;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,14 +36,18 @@ final class SnapshotSender<M> {
 
     private static final class Sending {
         private final SnapshotInfo snapshot;
-        private final Bytes offer;
+        private final Bytes announcement;
+
+        /** What the peer fetches. Null while a checkpoint is exported. */
+        private @Nullable SnapshotInfo stream;
+
         private long heardNanos;
         private long offeredNanos;
         private boolean fetched;
 
-        Sending(SnapshotInfo snapshot, Bytes offer, long nowNanos) {
+        Sending(SnapshotInfo snapshot, Bytes announcement, long nowNanos) {
             this.snapshot = snapshot;
-            this.offer = offer;
+            this.announcement = announcement;
             this.heardNanos = nowNanos;
         }
     }
@@ -79,15 +85,34 @@ final class SnapshotSender<M> {
         if (sendings.containsKey(to)) {
             return;
         }
-        Bytes offer = HostMessages.offer(new HostMessages.Offer(snapshot, announcement));
-        Sending sending = new Sending(snapshot, offer, lanes.nanoTime());
+        Sending sending = new Sending(snapshot, announcement, lanes.nanoTime());
         sendings.put(to, sending);
         sendOffer(to, sending);
     }
 
     private void sendOffer(NodeId to, Sending sending) {
         sending.offeredNanos = lanes.nanoTime();
-        outbox.send(Channel.BULK, to, HostMessages.OFFER, sending.offer);
+        if (sending.stream == null && isCurrent(sending.snapshot)) {
+            sending.stream =
+                    store.transferable()
+                            .filter(stream -> stream.position() == sending.snapshot.position())
+                            .orElse(null);
+            if (store.isExporting()) {
+                sending.heardNanos = lanes.nanoTime();
+            }
+        }
+        if (sending.stream != null) {
+            outbox.send(
+                    Channel.BULK,
+                    to,
+                    HostMessages.OFFER,
+                    HostMessages.offer(
+                            new HostMessages.Offer(sending.stream, sending.announcement)));
+        }
+    }
+
+    private boolean isCurrent(SnapshotInfo snapshot) {
+        return store.current().equals(Optional.of(snapshot));
     }
 
     /** Whether a peer is fetching a snapshot. Each batch asks, and mostly nothing is being sent. */
@@ -96,31 +121,35 @@ final class SnapshotSender<M> {
                 && sendings.values().stream().anyMatch(sending -> sending.fetched);
     }
 
-    /** A new snapshot is current, so running transfers cannot finish. */
+    /** A new snapshot is current, so running transfers and exports cannot finish. */
     void onReplaced() {
-        if (isFetched()) {
+        if (sendings.values().stream()
+                .anyMatch(sending -> sending.fetched || sending.stream == null)) {
             brokenNanos = OptionalLong.of(lanes.nanoTime());
         }
     }
 
-    /** Whether a peer is fetching a snapshot, or is about to after a broken transfer. */
+    /**
+     * Whether a peer is fetching a snapshot, or is about to: after an export or a broken transfer.
+     */
     boolean isNeeded() {
-        return brokenNanos.isPresent() || isFetched();
+        return brokenNanos.isPresent() || isFetched() || store.isExporting();
     }
 
     void onFetch(NodeId from, HostMessages.Fetch fetch) {
         Sending sending = sendings.get(from);
         if (sending == null
+                || sending.stream == null
                 || sending.snapshot.position() != fetch.position()
                 || !outbox.mayTell(from)) {
             return;
         }
         sending.heardNanos = lanes.nanoTime();
         sending.fetched = true;
-        if (fetch.offset() < 0 || fetch.offset() > sending.snapshot.size()) {
+        SnapshotInfo snapshot = sending.stream;
+        if (fetch.offset() < 0 || fetch.offset() > snapshot.size()) {
             return;
         }
-        SnapshotInfo snapshot = sending.snapshot;
         lanes.background(() -> sendWindow(from, snapshot, fetch.offset()));
     }
 
@@ -161,16 +190,17 @@ final class SnapshotSender<M> {
         if (brokenNanos.isPresent() && now - brokenNanos.getAsLong() > RESTART_NANOS) {
             brokenNanos = OptionalLong.empty();
         }
-        Map<NodeId, Sending> silent = new TreeMap<>();
+        Map<NodeId, Sending> over = new TreeMap<>();
         sendings.forEach(
                 (to, sending) -> {
-                    if (now - sending.heardNanos > SnapshotReceiver.GIVE_UP_NANOS) {
-                        silent.put(to, sending);
+                    boolean isReplaced = sending.stream == null && !isCurrent(sending.snapshot);
+                    if (isReplaced || now - sending.heardNanos > SnapshotReceiver.GIVE_UP_NANOS) {
+                        over.put(to, sending);
                     } else if (!sending.fetched
                             && now - sending.offeredNanos > SnapshotReceiver.RETRY_NANOS) {
                         sendOffer(to, sending);
                     }
                 });
-        silent.forEach((to, sending) -> onEnd(to, sending.snapshot.position(), false));
+        over.forEach((to, sending) -> onEnd(to, sending.snapshot.position(), false));
     }
 }

@@ -51,6 +51,10 @@ final class SnapshotTaker {
     private final List<CompletableFuture<Long>> waiting = new ArrayList<>();
     private boolean busy;
     private @Nullable SnapshotInfo current;
+
+    /** The bytes that the last snapshot wrote: for a checkpoint, only those of its new files. */
+    private volatile long writtenBytes;
+
     private volatile @Nullable StateSnapshot held;
     private volatile boolean closed;
 
@@ -67,7 +71,12 @@ final class SnapshotTaker {
     void currentIs(SnapshotInfo snapshot) {
         if (snapshot.position() >= position()) {
             current = snapshot;
+            writtenBytes = snapshot.size();
         }
+    }
+
+    long writtenBytes() {
+        return writtenBytes;
     }
 
     boolean isBusy() {
@@ -156,13 +165,18 @@ final class SnapshotTaker {
             return null;
         }
         try (Draft draft = store.create(position, header)) {
-            OutputStream out = new BufferedOutputStream(new Stoppable(draft.out()), BUFFER_BYTES);
-            prepared.writeTo(out);
-            out.flush();
+            if (!draft.addCheckpoint(prepared, () -> closed)) {
+                OutputStream out =
+                        new BufferedOutputStream(new Stoppable(draft.out()), BUFFER_BYTES);
+                prepared.writeTo(out);
+                out.flush();
+            }
             if (isCovered(position)) {
                 return null;
             }
+            long size = draft.size();
             SnapshotInfo published = draft.publish();
+            writtenBytes = size;
             Invariant.check(
                     isCovered(position),
                     "a snapshot at position %d was taken, and the stored one is older",

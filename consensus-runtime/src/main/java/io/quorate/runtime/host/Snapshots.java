@@ -158,8 +158,7 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
 
     /** A snapshot that is being written lacks the newest records, so the next one waits for it. */
     private boolean isDue() {
-        SnapshotInfo current = taker.current();
-        return !taker.isBusy() && schedule.isDue(current == null ? 0 : current.size());
+        return !taker.isBusy() && schedule.isDue(taker.writtenBytes());
     }
 
     // ---- messages of other hosts ----
@@ -226,7 +225,7 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
         effects.event(
                 EngineEvent.Kind.SNAPSHOT_TAKEN,
                 snapshot.position(),
-                "snapshot of " + snapshot.size() + " bytes");
+                "snapshot of " + taker.writtenBytes() + " bytes");
         loop.step(new Input.SnapshotTaken<>(snapshot));
     }
 

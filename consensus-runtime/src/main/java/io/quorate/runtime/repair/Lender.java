@@ -74,6 +74,13 @@ final class Lender {
         return withholdsSnapshots || store.isDamaged() ? Optional.empty() : store.current();
     }
 
+    /** The snapshot as a peer can fetch it. Only one that the peer wants is worth an export. */
+    private Optional<SnapshotInfo> offer(int log, long positionMin) {
+        return snapshot(log)
+                .filter(snapshot -> positionMin > 0 && snapshot.position() >= positionMin)
+                .flatMap(snapshot -> holdings.snapshots(log).transferable());
+    }
+
     /** A peer repeats its request while a slow disk is searched; that must not slow it further. */
     private Found searchOnce(NodeId from, Search search, LogFormat format) throws IOException {
         Answer last = answers.get(from);
@@ -112,7 +119,7 @@ final class Lender {
                 log,
                 search.fromLsn(),
                 lsn > last ? 0 : lsn,
-                found.isEmpty() ? snapshot(log) : Optional.empty(),
+                found.isEmpty() ? offer(log, search.snapshotMin()) : Optional.empty(),
                 found);
     }
 
@@ -146,7 +153,7 @@ final class Lender {
             }
         }
         Piece gone = new Piece(fetch.log(), fetch.position(), fetch.offset(), Bytes.EMPTY);
-        SnapshotInfo current = snapshot(fetch.log()).orElse(null);
+        SnapshotInfo current = offer(fetch.log(), fetch.position()).orElse(null);
         if (current == null || current.position() != fetch.position()) {
             return gone;
         }

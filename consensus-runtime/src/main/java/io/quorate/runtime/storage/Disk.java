@@ -1,7 +1,9 @@
 package io.quorate.runtime.storage;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A directory of files, with the operations and the guarantees of durability that a write-ahead log
@@ -32,6 +34,11 @@ public interface Disk {
 
     /** The place of the directory, for messages. */
     String description();
+
+    /** The directory in the file system; empty if other programs cannot open the files. */
+    default Optional<Path> location() {
+        return Optional.empty();
+    }
 
     /** The free bytes for files, as reported by the file system. */
     default long freeBytes() {

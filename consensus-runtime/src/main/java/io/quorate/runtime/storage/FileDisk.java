@@ -11,6 +11,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** A directory of the file system. Files can have simple names only, so none is outside of it. */
@@ -122,6 +123,11 @@ public final class FileDisk implements Disk {
     @Override
     public long spareBytes() {
         return FreeSpace.spareBytes(directory);
+    }
+
+    @Override
+    public Optional<Path> location() {
+        return Optional.of(directory);
     }
 
     @Override

@@ -1,12 +1,16 @@
 package io.quorate.runtime.storage;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Checkpoint;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore;
+import io.quorate.api.StateSnapshot;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.util.zip.CRC32C;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** A snapshot of this node's own state in the making, in a temporary file. */
 final class FileDraft implements SnapshotStore.Draft {
@@ -17,6 +21,8 @@ final class FileDraft implements SnapshotStore.Draft {
     private final long position;
     private final Bytes header;
     private final SnapshotOutput out;
+    private final CheckpointWriter writer;
+    private @Nullable CheckpointIndex index;
     private boolean over;
 
     FileDraft(FileSnapshotStore store, String name, DiskFile file, long position, Bytes header) {
@@ -25,9 +31,8 @@ final class FileDraft implements SnapshotStore.Draft {
         this.file = file;
         this.position = position;
         this.header = header;
-        this.out =
-                new SnapshotOutput(
-                        store, file, SnapshotFormat.stateOffset(header.size()), 0, new CRC32C());
+        this.out = SnapshotOutput.synced(store, file, SnapshotFormat.stateOffset(header.size()));
+        this.writer = store.checkpointWriter();
     }
 
     @Override
@@ -36,8 +41,22 @@ final class FileDraft implements SnapshotStore.Draft {
     }
 
     @Override
+    public boolean addCheckpoint(StateSnapshot state, BooleanSupplier isCancelled)
+            throws IOException {
+        Optional<Checkpoint> checkpoint =
+                store.keepsCheckpoints() ? state.checkpoint() : Optional.empty();
+        if (checkpoint.isPresent()) {
+            index = writer.write(position, checkpoint.get(), isCancelled).orElse(null);
+        }
+        if (index != null) {
+            index.writeTo(out);
+        }
+        return index != null;
+    }
+
+    @Override
     public long size() {
-        return out.size();
+        return writer.copiedBytes() + out.size();
     }
 
     @Override
@@ -49,12 +68,17 @@ final class FileDraft implements SnapshotStore.Draft {
         SnapshotInfo info = new SnapshotInfo(position, header, out.size(), out.checksum());
         // A state of no bytes has a file that reaches to where it would begin.
         file.setSize(SnapshotFormat.stateOffset(header.size()) + info.size());
-        file.write(0, SnapshotFormat.header(store.group(), info));
+        file.write(
+                0,
+                index == null
+                        ? SnapshotFormat.header(store.group(), info)
+                        : SnapshotFormat.checkpointHeader(store.group(), info));
         file.sync();
-        store.publish(name, info);
+        store.publish(name, info, Optional.ofNullable(index));
         over = true;
         out.end();
         file.close();
+        writer.close();
         return info;
     }
 
@@ -65,7 +89,7 @@ final class FileDraft implements SnapshotStore.Draft {
         }
         over = true;
         out.end();
-        try {
+        try (writer) {
             file.close();
             store.remove(name);
         } catch (IOException e) {

@@ -147,7 +147,7 @@ final class FileReception implements SnapshotStore.Draft {
         }
         try {
             file.sync();
-            store.publish(name, info);
+            store.publish(name, info, Optional.empty());
         } catch (IOException e) {
             leaveAfter(e);
             throw e;

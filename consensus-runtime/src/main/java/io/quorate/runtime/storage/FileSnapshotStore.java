@@ -2,19 +2,21 @@ package io.quorate.runtime.storage;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
+import io.quorate.api.Providers;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore;
 import io.quorate.runtime.Invariant;
 import io.quorate.runtime.storage.SnapshotFormat.FileName;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,9 +28,11 @@ final class FileSnapshotStore implements SnapshotStore {
     private final Disk disk;
     private final int group;
     private final Redundancy redundancy;
+    private final CheckpointFiles files;
     private final List<String> leftovers = new ArrayList<>();
     private @Nullable PublishedSnapshot current;
     private @Nullable FileReception reception;
+    private volatile @Nullable SnapshotExport export;
     private long lastNumber;
     private boolean isDamaged;
     private boolean closed;
@@ -37,6 +41,7 @@ final class FileSnapshotStore implements SnapshotStore {
         this.redundancy = redundancy;
         this.disk = disk;
         this.group = group;
+        this.files = new CheckpointFiles(disk, group);
     }
 
     static boolean isSnapshotName(String name) {
@@ -58,6 +63,8 @@ final class FileSnapshotStore implements SnapshotStore {
             throws IOException {
         TreeMap<Integer, TreeMap<Long, String>> names = new TreeMap<>();
         for (String name : disk.list()) {
+            CheckpointFiles.groupOf(name)
+                    .ifPresent(group -> names.putIfAbsent(group, new TreeMap<>()));
             FileName.parse(name)
                     .ifPresent(
                             parsed ->
@@ -86,10 +93,13 @@ final class FileSnapshotStore implements SnapshotStore {
 
     private void openNewest(TreeMap<Long, String> names) throws IOException {
         Map.Entry<Long, String> newest = names.lastEntry();
+        if (newest == null) {
+            return;
+        }
         String name = newest.getValue();
         DiskFile file = disk.open(name, false);
         try {
-            current = new PublishedSnapshot(disk, name, file, check(file, name));
+            current = check(file, name);
         } catch (IOException | RuntimeException e) {
             file.close();
             throw e;
@@ -98,17 +108,24 @@ final class FileSnapshotStore implements SnapshotStore {
         leftovers.addAll(names.headMap(lastNumber).values());
     }
 
-    private SnapshotInfo check(DiskFile file, String name) throws IOException {
+    private PublishedSnapshot check(DiskFile file, String name) throws IOException {
         SnapshotInfo info =
                 SnapshotFormat.readHeader(file, group)
                         .orElseThrow(() -> corrupt(name, 0, "the header of this snapshot"));
         long offset = SnapshotFormat.stateOffset(info.header().size());
-        CRC32C crc = SnapshotFormat.checksum(file, offset, info.size());
-        isDamaged = file.size() != offset + info.size() || (int) crc.getValue() != info.crc32c();
+        isDamaged = !SnapshotFormat.isIntact(file, offset, info.size(), info.crc32c());
         if (isDamaged && !redundancy.isKept()) {
             throw corrupt(name, offset, "the state in this snapshot");
         }
-        return info;
+        Optional<CheckpointIndex> index =
+                isDamaged ? Optional.empty() : SnapshotFormat.readIndex(file, info);
+        Optional<String> damagedCopy =
+                index.isPresent() ? files.firstDamaged(index.get()) : Optional.empty();
+        isDamaged |= damagedCopy.isPresent();
+        if (damagedCopy.isPresent() && !redundancy.isKept()) {
+            throw corrupt(damagedCopy.get(), 0, "this file of a snapshot");
+        }
+        return new PublishedSnapshot(disk, files, name, file, info, index);
     }
 
     private RuntimeException corrupt(String name, long offset, String what) {
@@ -123,6 +140,7 @@ final class FileSnapshotStore implements SnapshotStore {
             disk.remove(name);
         }
         leftovers.clear();
+        files.removeUnused();
     }
 
     int group() {
@@ -132,6 +150,19 @@ final class FileSnapshotStore implements SnapshotStore {
     @Override
     public synchronized Optional<SnapshotInfo> current() {
         return Optional.ofNullable(current).map(PublishedSnapshot::info);
+    }
+
+    /** The current snapshot for a report: the size of a checkpoint includes its files. */
+    synchronized Optional<SnapshotInfo> described() {
+        long copied = current == null ? 0 : current.copiedBytes();
+        return current()
+                .map(
+                        info ->
+                                new SnapshotInfo(
+                                        info.position(),
+                                        info.header(),
+                                        info.size() + copied,
+                                        info.crc32c()));
     }
 
     @Override
@@ -151,6 +182,63 @@ final class FileSnapshotStore implements SnapshotStore {
     /** Notes that a snapshot is damaged or gone, which counts only if it is still current. */
     synchronized void foundDamaged(PublishedSnapshot snapshot) {
         isDamaged |= snapshot == current;
+    }
+
+    /** Reads the files of a checkpoint that could not be exported. */
+    void recheck(PublishedSnapshot snapshot) {
+        try {
+            if (files.firstDamaged(snapshot.index().orElseThrow()).isPresent()) {
+                foundDamaged(snapshot);
+            }
+        } catch (IOException notOpened) {
+            // That proves no damage. The scrub reads the files again.
+        }
+    }
+
+    @Override
+    public synchronized Optional<SnapshotInfo> transferable() {
+        if (current == null || current.index().isEmpty()) {
+            return current();
+        }
+        SnapshotExport running = export;
+        if (running != null && !running.isOver()) {
+            return running.offer();
+        }
+        if (!closed && !isDamaged) {
+            export =
+                    SnapshotExport.start(
+                            this, disk, current, nextName() + AtomicFile.TEMPORARY_SUFFIX);
+        }
+        return Optional.empty();
+    }
+
+    @Override
+    public boolean isExporting() {
+        SnapshotExport running = export;
+        return running != null && running.isActive();
+    }
+
+    boolean keepsCheckpoints() {
+        return disk.location().isPresent();
+    }
+
+    CheckpointFiles checkpointFiles() {
+        return files;
+    }
+
+    CheckpointWriter checkpointWriter() {
+        return new CheckpointWriter(this, disk, files);
+    }
+
+    /** The files that the next checkpoint of a format may share. The caller releases them. */
+    synchronized List<CheckpointIndex.Copy> retainCopies(String format) {
+        if (current == null
+                || isDamaged
+                || current.index().filter(index -> index.format().equals(format)).isEmpty()) {
+            return List.of();
+        }
+        current.copies().forEach(copy -> files.retain(copy.number()));
+        return current.copies();
     }
 
     @Override
@@ -194,7 +282,22 @@ final class FileSnapshotStore implements SnapshotStore {
     }
 
     /** Makes a synced file the current snapshot. */
-    synchronized void publish(String temporary, SnapshotInfo info) throws IOException {
+    void publish(String temporary, SnapshotInfo info, Optional<CheckpointIndex> index)
+            throws IOException {
+        PublishedSnapshot before = replaceCurrent(temporary, info, index);
+        if (before != null) {
+            try {
+                // Without the lock, which the engine's loop takes: removing large files is slow.
+                before.replaced();
+            } catch (IOException e) {
+                // The new one is current all the same. The old files go when they are next opened.
+            }
+        }
+    }
+
+    private synchronized @Nullable PublishedSnapshot replaceCurrent(
+            String temporary, SnapshotInfo info, Optional<CheckpointIndex> index)
+            throws IOException {
         checkOpen();
         long present = current == null ? 0 : current.info().position();
         Invariant.check(
@@ -215,16 +318,12 @@ final class FileSnapshotStore implements SnapshotStore {
             throw e;
         }
         PublishedSnapshot before = current;
-        current = new PublishedSnapshot(disk, name, file, info);
-        isDamaged = false;
+        current = new PublishedSnapshot(disk, files, name, file, info, index);
+        // The scrub may have found damage in a shared file while this snapshot was written.
+        isDamaged &= before != null && !Collections.disjoint(before.copies(), current.copies());
         redundancy.snapshotIs(group, info);
-        if (before != null) {
-            try {
-                before.replaced();
-            } catch (IOException e) {
-                // The new one is current all the same. The old file goes when it is next opened.
-            }
-        }
+        Optional.ofNullable(export).ifPresent(SnapshotExport::cancel);
+        return before;
     }
 
     /** The next start finds a snapshot by its header, or refuses to begin. */
@@ -238,8 +337,12 @@ final class FileSnapshotStore implements SnapshotStore {
     }
 
     private String nextName() {
-        lastNumber++;
-        return new FileName(group, lastNumber).toString();
+        return new FileName(group, nextNumber()).toString();
+    }
+
+    /** A number that no file of the current snapshot has, and none that was made since. */
+    synchronized long nextNumber() {
+        return ++lastNumber;
     }
 
     /** Throws if the bytes would use the reserve for the log and the state. */
@@ -264,6 +367,12 @@ final class FileSnapshotStore implements SnapshotStore {
     public Bytes read(SnapshotInfo info, long offset, int bytesMax) throws IOException {
         PublishedSnapshot snapshot = acquire(info);
         try {
+            if (snapshot.index().isPresent()) {
+                throw new IOException(
+                        "the snapshot at "
+                                + info.position()
+                                + " is a checkpoint, and must be exported");
+            }
             return snapshot.read(offset, bytesMax);
         } finally {
             snapshot.release();
@@ -272,12 +381,38 @@ final class FileSnapshotStore implements SnapshotStore {
 
     @Override
     public InputStream open(SnapshotInfo info) throws IOException {
-        return new SnapshotInputStream(acquire(info));
+        PublishedSnapshot snapshot = acquire(info);
+        if (snapshot.index().isEmpty()) {
+            return new SnapshotInputStream(snapshot);
+        }
+        try {
+            return new CheckpointInputStream(out -> export(snapshot, out));
+        } catch (IOException e) {
+            snapshot.release();
+            throw e;
+        }
     }
 
+    private void export(PublishedSnapshot acquired, OutputStream out) throws IOException {
+        try {
+            CheckpointIndex index = acquired.index().orElseThrow();
+            Providers.checkpointFormats()
+                    .named(index.format())
+                    .export(acquired.info().position(), files.paths(index), out);
+        } finally {
+            acquired.release();
+        }
+    }
+
+    /** The current snapshot or its export, whichever {@code info} describes. */
     private synchronized PublishedSnapshot acquire(SnapshotInfo info) throws IOException {
         checkOpen();
         PublishedSnapshot snapshot = current;
+        SnapshotExport running = export;
+        if (running != null && snapshot != null && !snapshot.info().equals(info)) {
+            snapshot = running.stream().orElse(null);
+            running.touch();
+        }
         if (snapshot == null || !snapshot.info().equals(info)) {
             throw new IOException("the snapshot at " + info.position() + " is no longer there");
         }
@@ -292,7 +427,15 @@ final class FileSnapshotStore implements SnapshotStore {
     }
 
     /** Closes the files. A snapshot that is being read can be read to its end. */
-    synchronized void close() throws IOException {
+    void close() throws IOException {
+        try {
+            closeFiles();
+        } finally {
+            Optional.ofNullable(export).ifPresent(SnapshotExport::close);
+        }
+    }
+
+    private synchronized void closeFiles() throws IOException {
         if (closed) {
             return;
         }

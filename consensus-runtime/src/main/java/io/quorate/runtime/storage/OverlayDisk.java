@@ -3,9 +3,11 @@ package io.quorate.runtime.storage;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -66,6 +68,12 @@ final class OverlayDisk implements Disk {
     @Override
     public void sync() {
         // Nothing outlives this.
+    }
+
+    /** For reading a stored checkpoint. A trial takes none. */
+    @Override
+    public Optional<Path> location() {
+        return below.location();
     }
 
     @Override

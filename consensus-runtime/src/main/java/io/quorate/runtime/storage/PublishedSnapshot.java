@@ -5,6 +5,8 @@ import io.quorate.api.SnapshotInfo;
 import io.quorate.runtime.Invariant;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
 
 /** The file of a current snapshot, or of an older one that is still being read. */
 final class PublishedSnapshot {
@@ -13,6 +15,8 @@ final class PublishedSnapshot {
     private final String name;
     private final DiskFile file;
     private final SnapshotInfo info;
+    private final Optional<CheckpointIndex> index;
+    private final CheckpointFiles files;
 
     /** The number of readers, and one more while it is current. Guarded by this. */
     private int uses = 1;
@@ -20,11 +24,36 @@ final class PublishedSnapshot {
     /** Guarded by this. */
     private boolean kept = true;
 
-    PublishedSnapshot(Disk disk, String name, DiskFile file, SnapshotInfo info) {
+    /** Retains the copies that {@code index} lists, until the snapshot is removed. */
+    PublishedSnapshot(
+            Disk disk,
+            CheckpointFiles files,
+            String name,
+            DiskFile file,
+            SnapshotInfo info,
+            Optional<CheckpointIndex> index) {
         this.disk = disk;
         this.name = name;
         this.file = file;
         this.info = info;
+        this.index = index;
+        this.files = files;
+        copies().forEach(copy -> files.retain(copy.number()));
+    }
+
+    /** The list of its files, if it is a checkpoint. */
+    Optional<CheckpointIndex> index() {
+        return index;
+    }
+
+    /** The files of a checkpoint; none of a stream. */
+    List<CheckpointIndex.Copy> copies() {
+        return index.map(CheckpointIndex::copies).orElse(List.of());
+    }
+
+    /** The size of those files. */
+    long copiedBytes() {
+        return copies().stream().mapToLong(CheckpointIndex.Copy::size).sum();
     }
 
     String name() {
@@ -50,6 +79,7 @@ final class PublishedSnapshot {
             file.close();
             if (!kept) {
                 disk.remove(name);
+                copies().forEach(copy -> files.release(copy.number()));
             }
         }
     }

@@ -8,6 +8,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Optional;
 
 /** A directory that is only read: every method that would change it throws. */
 final class ReadOnlyDisk implements Disk {
@@ -55,6 +56,11 @@ final class ReadOnlyDisk implements Disk {
     @Override
     public void sync() throws IOException {
         throw refused("sync");
+    }
+
+    @Override
+    public Optional<Path> location() {
+        return disk.location();
     }
 
     @Override

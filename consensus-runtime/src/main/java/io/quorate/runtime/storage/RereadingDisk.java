@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.file.FileSystemException;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,6 +50,11 @@ record RereadingDisk(Disk disk) implements Disk {
     @Override
     public void sync() throws IOException {
         disk.sync();
+    }
+
+    @Override
+    public Optional<Path> location() {
+        return disk.location();
     }
 
     @Override

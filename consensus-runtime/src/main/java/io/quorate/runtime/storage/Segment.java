@@ -10,7 +10,12 @@ import java.util.UUID;
 /** One file of the log. One thread writes; any thread may read. */
 final class Segment implements AutoCloseable {
 
-    private static final int ZEROS = 1 << 20;
+    /**
+     * Linux caches a file in units as large as the writes that filled it, and each later write and
+     * sync walks all blocks of its unit.
+     */
+    private static final int ZEROS = 32 << 10;
+
     private static final String TEMPORARY = "segment" + AtomicFile.TEMPORARY_SUFFIX;
 
     private final UUID incarnation;

@@ -10,8 +10,9 @@ import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 
 /**
- * The bytes of a snapshot on disk, version 1, little endian: a header in whole sectors, a sector
- * for the progress of a reception, the state.
+ * The bytes of a snapshot on disk, little endian: a header in whole sectors, a sector for the
+ * progress of a reception, the state. In version 1 the state is a stream, in version 2 a {@link
+ * CheckpointIndex}.
  *
  * <pre>
  * header                               progress
@@ -30,6 +31,8 @@ final class SnapshotFormat {
 
     private static final long MAGIC = 0x0050_414e_534f_5551L;
     private static final long PROGRESS_MAGIC = 0x0047_4f52_504f_5551L;
+    private static final int CHECKPOINT_VERSION = 2;
+    private static final int VERSION_AT = 8;
     private static final int FIXED = 40;
     private static final int HEADER_MAX = 16 << 20;
     private static final int PIECE = 1 << 20;
@@ -79,12 +82,20 @@ final class SnapshotFormat {
     }
 
     static ByteBuffer header(int group, SnapshotInfo info) throws IOException {
+        return header(WalFormat.VERSION, group, info);
+    }
+
+    static ByteBuffer checkpointHeader(int group, SnapshotInfo info) throws IOException {
+        return header(CHECKPOINT_VERSION, group, info);
+    }
+
+    private static ByteBuffer header(int version, int group, SnapshotInfo info) throws IOException {
         int length = info.header().size();
         if (length > HEADER_MAX) {
             throw new IOException("a snapshot's header of " + length + " bytes is too large");
         }
         ByteBuffer out = WalFormat.allocate(headerSize(length));
-        out.putLong(MAGIC).putInt(WalFormat.VERSION).putInt(group);
+        out.putLong(MAGIC).putInt(version).putInt(group);
         out.putLong(info.position()).putLong(info.size()).putInt(info.crc32c()).putInt(length);
         info.header().copyTo(out);
         int end = out.capacity() - Integer.BYTES;
@@ -107,13 +118,27 @@ final class SnapshotFormat {
         int end = all.capacity() - Integer.BYTES;
         if (all.getInt(end) != checksum(all, end)
                 || all.getLong(0) != MAGIC
-                || all.getInt(8) != WalFormat.VERSION
+                || (all.getInt(VERSION_AT) != WalFormat.VERSION
+                        && all.getInt(VERSION_AT) != CHECKPOINT_VERSION)
                 || all.getInt(12) != group) {
             return Optional.empty();
         }
         Bytes header = Bytes.copyOf(all.duplicate().position(FIXED).limit(FIXED + length));
         return Optional.of(
                 new SnapshotInfo(all.getLong(16), header, all.getLong(24), all.getInt(32)));
+    }
+
+    /** The index in a snapshot whose header and state are intact; empty if it is a stream. */
+    static Optional<CheckpointIndex> readIndex(DiskFile file, SnapshotInfo info)
+            throws IOException {
+        ByteBuffer fixed = WalFormat.allocate(FIXED);
+        file.read(0, fixed);
+        if (fixed.getInt(VERSION_AT) != CHECKPOINT_VERSION) {
+            return Optional.empty();
+        }
+        byte[] index = new byte[Math.toIntExact(info.size())];
+        file.read(stateOffset(info.header().size()), ByteBuffer.wrap(index));
+        return Optional.of(CheckpointIndex.decode(index));
     }
 
     static ByteBuffer progress(Progress progress) {
@@ -138,6 +163,12 @@ final class SnapshotFormat {
 
     static long progressOffset(int headerLength) {
         return headerSize(headerLength);
+    }
+
+    /** Whether a file ends with {@code size} bytes of this checksum, from an offset on. */
+    static boolean isIntact(DiskFile file, long offset, long size, int crc32c) throws IOException {
+        return file.size() == offset + size
+                && (int) checksum(file, offset, size).getValue() == crc32c;
     }
 
     /** The checksum of {@code size} bytes of a file, or of fewer if it is shorter. */

@@ -13,12 +13,16 @@ final class SnapshotOutput extends OutputStream {
     private static final int BUFFER_MIN = 1 << 12;
     private static final int BUFFER_MAX = 1 << 16;
 
+    /** A sync of more bytes than these would delay the syncs of the log. */
+    private static final long UNSYNCED_BYTES_MAX = 8 << 20;
+
     private final FileSnapshotStore store;
     private final DiskFile file;
     private final long stateOffset;
     private final CRC32C crc;
     private ByteBuffer buffer = ByteBuffer.allocate(BUFFER_MIN);
     private long written;
+    private long nextSync = Long.MAX_VALUE;
     private boolean ended;
 
     /**
@@ -34,6 +38,15 @@ final class SnapshotOutput extends OutputStream {
         this.stateOffset = stateOffset;
         this.written = size;
         this.crc = crc;
+    }
+
+    /**
+     * Begins at {@code stateOffset}, and syncs the file as it grows. The last sync is the caller's.
+     */
+    static SnapshotOutput synced(FileSnapshotStore store, DiskFile file, long stateOffset) {
+        SnapshotOutput out = new SnapshotOutput(store, file, stateOffset, 0, new CRC32C());
+        out.nextSync = UNSYNCED_BYTES_MAX;
+        return out;
     }
 
     /** The number of bytes taken, flushed or not. */
@@ -98,6 +111,10 @@ final class SnapshotOutput extends OutputStream {
                 "the disk left out %d bytes of a snapshot's state",
                 buffer.remaining());
         written += length;
+        if (written >= nextSync) {
+            file.sync();
+            nextSync = written + UNSYNCED_BYTES_MAX;
+        }
         buffer.clear();
         ended = false;
     }

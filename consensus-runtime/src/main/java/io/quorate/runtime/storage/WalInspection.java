@@ -3,7 +3,6 @@ package io.quorate.runtime.storage;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.SnapshotInfo;
-import io.quorate.api.SnapshotStore;
 import io.quorate.api.StorageReport;
 import io.quorate.api.StorageReport.FileReport;
 import io.quorate.api.StorageReport.GroupReport;
@@ -112,7 +111,7 @@ final class WalInspection {
     }
 
     private Optional<SnapshotInfo> snapshot(int group) {
-        return Optional.ofNullable(snapshots.get(group)).flatMap(SnapshotStore::current);
+        return Optional.ofNullable(snapshots.get(group)).flatMap(FileSnapshotStore::described);
     }
 
     private void visit(GroupLog log, RecordVisitor visitor) {

@@ -3,10 +3,12 @@ package io.quorate.runtime.storage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.FileSystemException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -272,6 +274,11 @@ public final class TestDisk implements Disk {
     @Override
     public long spareBytes() {
         return spareBytes;
+    }
+
+    @Override
+    public Optional<Path> location() {
+        return Optional.of(Path.of("nowhere"));
     }
 
     @Override

@@ -1,0 +1,112 @@
+package io.quorate.runtime.storage;
+
+import io.quorate.runtime.storage.CheckpointIndex.Copy;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The copied files of one group's checkpoints. They are copies, not links, so that a snapshot and
+ * its state machine can repair each other.
+ *
+ * <p>Invariant: a copy is removed only when no snapshot and no draft retains it.
+ */
+final class CheckpointFiles {
+
+    private static final Logger LOG = LoggerFactory.getLogger(CheckpointFiles.class);
+    private static final Pattern NAME = Pattern.compile("snapshot-(\\d{1,10})-file-[0-9a-f]{16}");
+
+    private final Disk disk;
+    private final int group;
+
+    /** The number of users, by the number of the copy. Guarded by this. */
+    private final Map<Long, Integer> uses = new HashMap<>();
+
+    CheckpointFiles(Disk disk, int group) {
+        this.disk = disk;
+        this.group = group;
+    }
+
+    /** The group that a file is a copy for, if it is one. */
+    static Optional<Integer> groupOf(String name) {
+        Matcher matcher = NAME.matcher(name);
+        return matcher.matches() && Long.parseLong(matcher.group(1)) <= Integer.MAX_VALUE
+                ? Optional.of(Integer.valueOf(matcher.group(1)))
+                : Optional.empty();
+    }
+
+    String name(long number) {
+        return "snapshot-" + group + "-file-" + WalFormat.hex(number);
+    }
+
+    /** The paths of the copies, by the names of their originals. */
+    Map<String, Path> paths(CheckpointIndex index) throws IOException {
+        Path directory =
+                disk.location()
+                        .orElseThrow(
+                                () ->
+                                        new IOException(
+                                                disk.description() + " keeps no checkpoints"));
+        Map<String, Path> paths = new TreeMap<>();
+        index.copies()
+                .forEach(
+                        copy -> paths.put(copy.original(), directory.resolve(name(copy.number()))));
+        return paths;
+    }
+
+    synchronized void retain(long number) {
+        uses.merge(number, 1, Integer::sum);
+    }
+
+    void release(long number) {
+        try {
+            if (releaseLast(number)) {
+                disk.remove(name(number));
+            }
+        } catch (IOException e) {
+            LOG.warn("{} stays until the next start: {}", name(number), e.getMessage());
+        }
+    }
+
+    private synchronized boolean releaseLast(long number) {
+        return uses.computeIfPresent(number, (same, count) -> count == 1 ? null : count - 1)
+                == null;
+    }
+
+    /** Removes the copies that a crash has left. */
+    synchronized void removeUnused() throws IOException {
+        Set<String> used = uses.keySet().stream().map(this::name).collect(Collectors.toSet());
+        for (String name : disk.list()) {
+            if (groupOf(name).equals(Optional.of(group)) && !used.contains(name)) {
+                disk.remove(name);
+            }
+        }
+    }
+
+    /** Reads all copies, and returns the name of the first that is damaged or missing. */
+    Optional<String> firstDamaged(CheckpointIndex index) throws IOException {
+        Set<String> present = Set.copyOf(disk.list());
+        for (Copy copy : index.copies()) {
+            String name = name(copy.number());
+            if (!present.contains(name) || !isIntact(name, copy)) {
+                return Optional.of(name);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean isIntact(String name, Copy copy) throws IOException {
+        try (DiskFile file = disk.open(name, false)) {
+            return SnapshotFormat.isIntact(file, 0, copy.size(), copy.crc32c());
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package io.quorate.runtime.storage;
+
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.Pipe;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+
+/**
+ * The state in a checkpoint, which its format exports into a pipe on a thread of its own. The end
+ * is only reached if the export has succeeded.
+ */
+final class CheckpointInputStream extends InputStream {
+
+    private static final int BUFFER_BYTES = 64 << 10;
+
+    /** Writes the state. */
+    interface Source {
+        void writeTo(OutputStream out) throws IOException;
+    }
+
+    private final InputStream in;
+    private final CompletableFuture<Void> exported = new CompletableFuture<>();
+
+    CheckpointInputStream(Source source) throws IOException {
+        Pipe pipe = Pipe.open();
+        in = new BufferedInputStream(Channels.newInputStream(pipe.source()), BUFFER_BYTES);
+        Thread thread = new Thread(() -> export(source, pipe.sink()), "checkpoint-reader");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    private void export(Source source, Pipe.SinkChannel sink) {
+        try (OutputStream out =
+                new BufferedOutputStream(Channels.newOutputStream(sink), BUFFER_BYTES)) {
+            source.writeTo(out);
+        } catch (IOException | RuntimeException | Error e) {
+            exported.completeExceptionally(e);
+        }
+        exported.complete(null);
+    }
+
+    @Override
+    public int read() throws IOException {
+        return checked(in.read());
+    }
+
+    @Override
+    public int read(byte[] target, int offset, int length) throws IOException {
+        return checked(in.read(target, offset, length));
+    }
+
+    private int checked(int read) throws IOException {
+        if (read < 0) {
+            try {
+                exported.join();
+            } catch (CompletionException e) {
+                throw new IOException(
+                        "the checkpoint cannot be read: " + e.getCause(), e.getCause());
+            }
+        }
+        return read;
+    }
+
+    /** Waits for the export, which fails at its next write. */
+    @Override
+    public void close() throws IOException {
+        in.close();
+        exported.exceptionally(failure -> null).join();
+    }
+}

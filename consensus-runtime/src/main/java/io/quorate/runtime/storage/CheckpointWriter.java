@@ -1,0 +1,133 @@
+package io.quorate.runtime.storage;
+
+import io.quorate.api.Checkpoint;
+import io.quorate.runtime.storage.CheckpointIndex.Copy;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Copies the files of one checkpoint that the current snapshot lacks, and retains all of them. */
+final class CheckpointWriter implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(CheckpointWriter.class);
+    private static final int PIECE_BYTES = 64 << 10;
+
+    private final FileSnapshotStore store;
+    private final Disk disk;
+    private final CheckpointFiles files;
+    private final List<Long> retained = new ArrayList<>();
+    private long copiedBytes;
+
+    private record Original(Checkpoint.Part part, String name, long modifiedNanos) {
+
+        static Original of(Checkpoint.Part part) throws IOException {
+            return new Original(
+                    part,
+                    part.path().toFile().getName(),
+                    Files.getLastModifiedTime(part.path()).to(TimeUnit.NANOSECONDS));
+        }
+
+        boolean isUnchangedSince(Copy copy) {
+            return part.isImmutable()
+                    && copy.size() == part.size()
+                    && copy.modifiedNanos() == modifiedNanos;
+        }
+    }
+
+    CheckpointWriter(FileSnapshotStore store, Disk disk, CheckpointFiles files) {
+        this.store = store;
+        this.disk = disk;
+        this.files = files;
+    }
+
+    long copiedBytes() {
+        return copiedBytes;
+    }
+
+    /** Returns once the copies are durable; empty, and without them, if they fail their check. */
+    Optional<CheckpointIndex> write(
+            long position, Checkpoint checkpoint, BooleanSupplier isCancelled) throws IOException {
+        Map<String, Copy> earlier = new HashMap<>();
+        for (Copy copy : store.retainCopies(checkpoint.format().name())) {
+            retained.add(copy.number());
+            earlier.put(copy.original(), copy);
+        }
+        List<Copy> copies = new ArrayList<>();
+        List<Original> changed = new ArrayList<>();
+        for (Checkpoint.Part part : checkpoint.files()) {
+            Original original = Original.of(part);
+            Copy copy = earlier.get(original.name());
+            if (copy != null && original.isUnchangedSince(copy)) {
+                copies.add(copy);
+            } else {
+                changed.add(original);
+            }
+        }
+        store.requireRoom(changed.stream().mapToLong(original -> original.part().size()).sum());
+        for (Original original : changed) {
+            copies.add(copy(original, isCancelled));
+        }
+        disk.sync();
+        CheckpointIndex index = new CheckpointIndex(checkpoint.format().name(), copies);
+        Set<String> copied = changed.stream().map(Original::name).collect(Collectors.toSet());
+        try {
+            checkpoint.format().verify(position, files.paths(index), copied);
+            return Optional.of(index);
+        } catch (IOException e) {
+            LOG.warn(
+                    "the checkpoint at {} fails its check, so the whole state is written: {}",
+                    position,
+                    e.getMessage());
+            close();
+            copiedBytes = 0;
+            return Optional.empty();
+        }
+    }
+
+    private Copy copy(Original original, BooleanSupplier isCancelled) throws IOException {
+        long number = store.nextNumber();
+        long size = original.part().size();
+        files.retain(number);
+        retained.add(number);
+        try (InputStream in = Files.newInputStream(original.part().path());
+                DiskFile file = disk.open(files.name(number), true)) {
+            file.setSize(0);
+            SnapshotOutput out = SnapshotOutput.synced(store, file, 0);
+            byte[] piece = new byte[PIECE_BYTES];
+            while (out.size() < size) {
+                if (isCancelled.getAsBoolean()) {
+                    throw new IOException("the snapshot was cancelled");
+                }
+                int read = in.read(piece, 0, (int) Math.min(piece.length, size - out.size()));
+                if (read < 0) {
+                    throw new IOException(
+                            original.part().path() + " has fewer than " + size + " bytes");
+                }
+                out.write(piece, 0, read);
+            }
+            out.flush();
+            file.sync();
+            copiedBytes += size;
+            return new Copy(
+                    number, original.name(), original.modifiedNanos(), size, out.checksum());
+        }
+    }
+
+    /** Removes the copies that no snapshot retains. */
+    @Override
+    public void close() {
+        retained.forEach(files::release);
+        retained.clear();
+    }
+}

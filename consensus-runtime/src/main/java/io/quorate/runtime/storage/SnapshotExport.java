@@ -1,0 +1,173 @@
+package io.quorate.runtime.storage;
+
+import io.quorate.api.SnapshotInfo;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A checkpoint as a stream in a temporary file, since a peer needs size and checksum before the
+ * first byte. A thread of its own writes the file, and removes it once no peer reads it.
+ */
+final class SnapshotExport {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotExport.class);
+
+    /** How long the file is kept without use. A failed export is retried after the same time. */
+    private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(20);
+
+    private static final int PIECE_BYTES = 64 << 10;
+
+    private final FileSnapshotStore store;
+    private final Disk disk;
+    private final PublishedSnapshot checkpoint;
+    private final String name;
+    private final Thread thread = new Thread(this::run, "snapshot-export");
+
+    private volatile @Nullable PublishedSnapshot stream;
+
+    /** When it was finished, or last read. */
+    private volatile long readNanos;
+
+    /** The same, or when it was last offered. */
+    private volatile long usedNanos;
+
+    private volatile boolean failed;
+    private volatile boolean cancelled;
+
+    private SnapshotExport(
+            FileSnapshotStore store, Disk disk, PublishedSnapshot checkpoint, String name) {
+        this.store = store;
+        this.disk = disk;
+        this.checkpoint = checkpoint;
+        this.name = name;
+    }
+
+    /** Starts to export into a file of this name. */
+    static SnapshotExport start(
+            FileSnapshotStore store, Disk disk, PublishedSnapshot checkpoint, String name) {
+        SnapshotExport export = new SnapshotExport(store, disk, checkpoint, name);
+        export.thread.setDaemon(true);
+        export.thread.start();
+        return export;
+    }
+
+    private void run() {
+        try {
+            PublishedSnapshot written = write();
+            touch();
+            stream = written;
+        } catch (IOException | RuntimeException e) {
+            failed = true;
+            reportFailure(e);
+        }
+        usedNanos = System.nanoTime();
+        while (!cancelled && System.nanoTime() - usedNanos < IDLE_NANOS) {
+            LockSupport.parkNanos(usedNanos + IDLE_NANOS - System.nanoTime());
+        }
+        remove();
+    }
+
+    private PublishedSnapshot write() throws IOException {
+        SnapshotInfo info = checkpoint.info();
+        store.requireRoom(checkpoint.copiedBytes());
+        DiskFile file = disk.open(name, true);
+        try (InputStream in = store.open(info)) {
+            SnapshotOutput out =
+                    SnapshotOutput.synced(
+                            store, file, SnapshotFormat.stateOffset(info.header().size()));
+            byte[] piece = new byte[PIECE_BYTES];
+            for (int read = in.read(piece); read >= 0; read = in.read(piece)) {
+                if (cancelled) {
+                    throw new IOException("the export was cancelled");
+                }
+                out.write(piece, 0, read);
+            }
+            out.flush();
+            return new PublishedSnapshot(
+                    disk,
+                    store.checkpointFiles(),
+                    name,
+                    file,
+                    new SnapshotInfo(info.position(), info.header(), out.size(), out.checksum()),
+                    Optional.empty());
+        } catch (IOException | RuntimeException e) {
+            file.close();
+            disk.remove(name);
+            throw e;
+        }
+    }
+
+    private void reportFailure(Exception failure) {
+        if (!cancelled) {
+            LOG.warn(
+                    "the snapshot at {} cannot be exported for a peer: {}",
+                    checkpoint.info().position(),
+                    failure.getMessage());
+            if (!(failure instanceof DiskFullException)) {
+                store.recheck(checkpoint);
+            }
+        }
+    }
+
+    private void remove() {
+        PublishedSnapshot written = stream;
+        stream = null;
+        try {
+            if (written != null) {
+                written.replaced();
+            }
+        } catch (IOException e) {
+            LOG.warn("{} stays until the next start: {}", name, e.getMessage());
+        }
+    }
+
+    /** The stream, once it is written. */
+    Optional<PublishedSnapshot> stream() {
+        return Optional.ofNullable(stream);
+    }
+
+    /** The same for a peer that may begin to read it. */
+    Optional<SnapshotInfo> offer() {
+        Optional<SnapshotInfo> offer = stream().map(PublishedSnapshot::info);
+        offer.ifPresent(info -> usedNanos = System.nanoTime());
+        return offer;
+    }
+
+    /** A peer reads the stream. */
+    void touch() {
+        readNanos = System.nanoTime();
+        usedNanos = readNanos;
+    }
+
+    /** Offers do not count: a peer that never accepts one would prevent all snapshots. */
+    boolean isActive() {
+        return !failed
+                && !isOver()
+                && (stream == null || System.nanoTime() - readNanos < IDLE_NANOS);
+    }
+
+    boolean isOver() {
+        return cancelled || !thread.isAlive();
+    }
+
+    void cancel() {
+        cancelled = true;
+        LockSupport.unpark(thread);
+    }
+
+    /** Cancels it, and waits until it uses no file. */
+    void close() {
+        cancel();
+        try {
+            thread.join();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}
