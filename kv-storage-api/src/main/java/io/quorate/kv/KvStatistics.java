@@ -7,7 +7,7 @@ package io.quorate.kv;
  * @param oldestVersion the oldest version that may be read
  * @param historyVersions how many versions have a history
  * @param historyBytes how much of the window the history above the oldest version takes
- * @param conflictSegments how many keys and borders of ranges the index of recent writes has
+ * @param conflictSegments how many writes of keys and ranges are checked for conflicts
  * @param sessions how many sessions are open
  * @param timeMillis the group's time, in milliseconds since 1970
  * @param size the approximate size of the present keys and values, without old versions

@@ -89,6 +89,17 @@ public interface KvStore extends AutoCloseable {
         return false;
     }
 
+    /**
+     * Whether a new value may stay in the packed history, and reach its column family only when its
+     * version leaves the window. That saves a read for each write. So a store that returns true
+     * computes {@link #digest}, {@link #snapshot} and {@link #view} from {@code
+     * UnpackedContents.withDeferredWrites}, and its clients read through {@code VersionedStore}.
+     * Counts only together with {@link #packsHistory}, and must never change from true to false.
+     */
+    default boolean defersWrites() {
+        return false;
+    }
+
     /** The names of the column families, in alphabetical order. */
     List<String> columnFamilies();
 

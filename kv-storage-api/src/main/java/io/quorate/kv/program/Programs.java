@@ -15,6 +15,9 @@ import java.util.ServiceLoader;
 /** The programs of a node, by name and version. {@link TimeToLive} is always among them. */
 public final class Programs {
 
+    /** The name under which nodes announce the format of the state. No program may have it. */
+    public static final String RESERVED_NAME = "state-format";
+
     private final Map<ProgramId, KvProgram> programs = new LinkedHashMap<>();
 
     private Programs(Iterable<? extends KvProgram> found) {
@@ -53,6 +56,10 @@ public final class Programs {
             id = new ProgramId(program.name(), program.version());
         } catch (KvException e) {
             throw new IllegalArgumentException(type + ": " + e.getMessage(), e);
+        }
+        if (id.name().equals(RESERVED_NAME)) {
+            throw new IllegalArgumentException(
+                    type + ": the name '" + RESERVED_NAME + "' is reserved; choose another");
         }
         KvProgram other = programs.putIfAbsent(id, program);
         if (other != null) {

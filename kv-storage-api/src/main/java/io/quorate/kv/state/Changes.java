@@ -9,7 +9,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The pending changes of a batch of commands, which later commands of the batch see. */
 final class Changes {
@@ -18,16 +20,18 @@ final class Changes {
     private static final int OVERHEAD_BYTES = 128;
 
     private final KvStore store;
-    private final RecentValues recent;
+    private final Families clientFamilies;
+    private final VersionHistory history;
     private final List<PositionedOperation> operations = new ArrayList<>();
     private final Map<String, Overlay> families = new HashMap<>();
     private long position;
     private long heldBytes;
 
     /** Begins without changes. */
-    Changes(KvStore store, RecentValues recent) {
+    Changes(KvStore store, Families clientFamilies, VersionHistory history) {
         this.store = store;
-        this.recent = recent;
+        this.clientFamilies = clientFamilies;
+        this.history = history;
     }
 
     /** The changes that follow belong to {@code newPosition}. */
@@ -36,22 +40,16 @@ final class Changes {
     }
 
     Optional<Bytes> get(String family, Bytes key) {
-        return pending(family).get(key, () -> store.get(family, key));
+        Long incarnation = deferringIncarnation(family);
+        Write newest = incarnation == null ? null : history.window().newest(incarnation, key);
+        return newest != null && newest.isDeferred()
+                ? newest.value()
+                : pending(family).get(key, () -> store.get(family, key));
     }
 
-    /**
-     * The same as {@link #get} for a key that only {@link #write} changes, and faster if it did so
-     * lately.
-     */
-    Optional<Bytes> getWritten(String family, Bytes key) {
-        Bytes known = recent.image(family, key);
-        return known != null ? Layout.valueOf(known) : get(family, key);
-    }
-
-    /** The before-image that a write of a key that clients see leaves. */
-    Bytes image(String family, Bytes key) {
-        Bytes known = recent.image(family, key);
-        return known != null ? known : Layout.image(get(family, key));
+    /** The incarnation of a column family; null unless the window may have its newest values. */
+    private @Nullable Long deferringIncarnation(String family) {
+        return history.defersWrites() ? clientFamilies.find(family) : null;
     }
 
     /** Receives entries, in the order of their keys. */
@@ -62,21 +60,49 @@ final class Changes {
 
     /** Visits the entries of a range. */
     void forEach(KeyRange range, Visitor visitor) {
+        Long incarnation = deferringIncarnation(range.columnFamily());
+        if (incarnation == null) {
+            forEachStored(range, visitor);
+            return;
+        }
+        Window window = history.window();
+        WindowMerge merge =
+                new WindowMerge(
+                        window.keys(window.droppedThrough(), incarnation, range, false),
+                        (key, stored) -> {
+                            Write newest = Objects.requireNonNull(window.newest(incarnation, key));
+                            return newest.isDeferred() ? newest.value() : stored;
+                        },
+                        visitor);
+        forEachStored(range, merge);
+        merge.finish();
+    }
+
+    private void forEachStored(KeyRange range, Visitor visitor) {
         pending(range.columnFamily())
                 .forEach(
                         range,
-                        stored -> store.read(view -> StateRecords.scan(view, range, stored)),
+                        stored ->
+                                store.read(
+                                        view -> {
+                                            StateRecords.scan(view, range, false, stored);
+                                            return range;
+                                        }),
                         visitor);
     }
 
     /** Sets or removes a key of clients or of a table. */
     void write(String family, Bytes key, Optional<Bytes> value) {
+        writeUnread(family, key, value);
+        pending(family).values().put(key, value);
+    }
+
+    /** The same for a key that no further command of the batch reads. */
+    void writeUnread(String family, Bytes key, Optional<Bytes> value) {
         add(
                 value.isPresent()
                         ? new KvOperation.Put(family, key, value.get())
                         : new KvOperation.Delete(family, key));
-        pending(family).values().put(key, value);
-        recent.written(family, key, value);
     }
 
     /** Sets a record of the hidden column family that later commands of the batch may read. */
@@ -96,13 +122,12 @@ final class Changes {
     }
 
     void createFamily(String name) {
-        recent.forget(name);
         add(new KvOperation.CreateColumnFamily(name));
         families.put(name, new Overlay(true));
     }
 
     void dropFamily(String name) {
-        recent.forget(name);
+
         add(new KvOperation.DropColumnFamily(name));
         families.put(name, new Overlay(true));
     }
@@ -119,6 +144,11 @@ final class Changes {
         } else if (operation instanceof KvOperation.Delete delete) {
             heldBytes += delete.key().size();
         }
+    }
+
+    /** Counts memory for changes that the end of the batch adds. */
+    void reserve(long bytes) {
+        heldBytes += bytes;
     }
 
     /** The approximate memory of the changes. */

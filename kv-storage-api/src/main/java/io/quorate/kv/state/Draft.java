@@ -5,7 +5,6 @@ import io.quorate.kv.ColumnFamilies;
 import io.quorate.kv.KeyRange;
 import io.quorate.kv.KvError;
 import io.quorate.kv.KvException;
-import io.quorate.kv.KvView;
 import io.quorate.kv.program.ProgramContext;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -36,8 +35,8 @@ final class Draft {
     }
 
     /** A draft that refuses changes. */
-    static Draft ofQuery(KvView view) {
-        return new Draft(new ViewReader(view), false);
+    static Draft ofQuery(StateView state) {
+        return new Draft(state, false);
     }
 
     boolean isWritable() {

@@ -2,12 +2,15 @@ package io.quorate.kv.state;
 
 import io.quorate.kv.HeldState;
 import io.quorate.kv.HeldVersion;
+import io.quorate.kv.KvView;
 import io.quorate.kv.RangeQuery;
 import io.quorate.kv.RangeResult;
+import java.lang.ref.SoftReference;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
 
 /** Reads ranges at a version from a state that still has the history above it. */
 final class HeldRanges implements HeldVersion {
@@ -15,9 +18,16 @@ final class HeldRanges implements HeldVersion {
     private final HeldState state;
     private final long version;
     private final Executor readers;
-    private final HistoryIndex index = HistoryIndex.ofHeldState();
+    private final Function<KvView, StateView> opener;
 
-    HeldRanges(HeldState state, long version, Executor readers) {
+    /**
+     * Soft, since each long scan keeps one, and the held state has the history to load it again.
+     */
+    private volatile SoftReference<Window> window = new SoftReference<>(null);
+
+    HeldRanges(
+            HeldState state, Function<KvView, StateView> opener, long version, Executor readers) {
+        this.opener = opener;
         this.state = state;
         this.version = version;
         this.readers = readers;
@@ -26,12 +36,18 @@ final class HeldRanges implements HeldVersion {
     @Override
     public CompletionStage<RangeResult> range(RangeQuery query) {
         return CompletableFuture.supplyAsync(
-                () ->
-                        state.read(
-                                view ->
-                                        new PastReader(view, index, query.columnFamily(), version)
-                                                .range(query)),
+                () -> state.read(view -> open(view).at(query.columnFamily(), version).range(query)),
                 readers);
+    }
+
+    private StateView open(KvView view) {
+        Window known = window.get();
+        if (known != null) {
+            return new StateView(view, StateRecords.packedMeta(view), known);
+        }
+        StateView opened = opener.apply(view);
+        window = new SoftReference<>(opened.window());
+        return opened;
     }
 
     @Override

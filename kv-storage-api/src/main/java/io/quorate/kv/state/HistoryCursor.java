@@ -63,6 +63,19 @@ final class HistoryCursor {
         return packed ? Optional.of(versions.get(at)) : Optional.empty();
     }
 
+    /** The images in its pack; none if it has entries of its own. */
+    List<Bytes> images() {
+        return versions.get(at).images();
+    }
+
+    /** How its writes are stored, in a state with this metadata. */
+    Write.Kind kind(PackedMeta meta) {
+        if (!packed) {
+            return Write.Kind.UNPACKED;
+        }
+        return meta.isDeferred(version()) ? Write.Kind.DEFERRED : Write.Kind.PACKED;
+    }
+
     /** The last version that is stored together with this one. */
     long lastInEntry() {
         return versions.get(versions.size() - 1).number();

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.function.BiConsumer;
 
 /**
- * The history records of successive versions with their before-images, as one entry of the store.
- * It is stored under the history key of its last version.
+ * The history records of successive versions with their images, as one entry of the store. It is
+ * stored under the history key of its last version.
  *
  * <p>Format: the byte FF, with which no single history record begins. Then for each version its
- * number, its history record, the number of its keys, and a before-image for each key. Records and
- * before-images follow their lengths.
+ * number, its history record, the number of its keys, and an image for each key. Records and images
+ * follow their lengths.
  */
 final class HistoryPack {
 
@@ -22,7 +22,8 @@ final class HistoryPack {
      * One version in a pack.
      *
      * @param record its encoded {@link HistoryRecord}
-     * @param images one for each key of the record; without bytes if the key has kept its value
+     * @param images one for each key of the record: the new value of a deferred write, or else the
+     *     before-image, which has no bytes if the key has kept its value
      */
     record Version(long number, Bytes record, List<Bytes> images) {
 

@@ -17,7 +17,8 @@ import java.util.function.BiConsumer;
  *
  * @param keys the keys that it wrote
  * @param ranges ranges that count as written in addition
- * @param imageBytes the size of the before-images
+ * @param imageBytes the size of the before-images; in an upgraded state, a put counts with the
+ *     image of its new value
  */
 record HistoryRecord(List<WrittenKey> keys, List<KeyRange> ranges, long imageBytes) {
 

@@ -1,15 +1,15 @@
 package io.quorate.kv.state;
 
+import io.quorate.api.Bytes;
 import io.quorate.kv.KvView;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ObjLongConsumer;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Writes history records and before-images to the store, and deletes them again. If the store
- * permits it, the small versions of a batch share a {@link HistoryPack}.
+ * Writes history records and images to the store, and deletes them again. If the store permits it,
+ * the small versions of a batch share a {@link HistoryPack}. Deferred writes are always in packs.
  *
  * <p>Invariant: versions are added and deleted in their order, and a pack has all versions between
  * its first and its last one. Packs depend on batches, so they differ between replicas; {@link
@@ -20,7 +20,7 @@ final class HistoryWriter {
     /** The weight at which a pack is full. A heavier version gets entries of its own. */
     private static final long PACK_WEIGHT = 32 << 10;
 
-    /** The weight of all packs. It bounds the memory in which their before-images are sorted. */
+    /** The weight up to which before-images are packed. It bounds the memory that they take. */
     private static final long TOTAL_WEIGHT_MAX = 32 << 20;
 
     private record Pack(long first, long last, long weight) {}
@@ -38,6 +38,8 @@ final class HistoryWriter {
     private long deletedThrough;
     private long newestPacked;
 
+    private long firstDeferred;
+
     /** Whether the state has the format that permits packs. */
     private boolean hasPackedFormat;
 
@@ -51,6 +53,7 @@ final class HistoryWriter {
         hasPackedFormat = meta.newestPacked() > 0;
         deletedThrough = meta.deletedThrough();
         newestPacked = meta.newestPacked();
+        firstDeferred = meta.firstDeferred();
         packs.clear();
         totalWeight = 0;
         if (!StateRecords.exist(view)) {
@@ -60,26 +63,52 @@ final class HistoryWriter {
         while (stored.next()) {
             HistoryRecord record = stored.record();
             records.accept(record, stored.version());
-            stored.packed().ifPresent(version -> addToOpenPack(version, record.weight()));
+            stored.packed()
+                    .ifPresent(version -> addToOpenPack(version, weight(record, version.images())));
             if (!open.isEmpty() && stored.version() == stored.lastInEntry()) {
                 closePack();
             }
         }
     }
 
-    /** Stores the newest version, whose record is also given decoded. */
-    void add(HistoryPack.Version version, HistoryRecord record, Changes changes) {
-        long weight = record.weight();
-        if (mayPack && weight <= PACK_WEIGHT && totalWeight + weight <= TOTAL_WEIGHT_MAX) {
-            addToOpenPack(version, weight);
-            if (openWeight >= PACK_WEIGHT) {
-                writePack(changes);
-            }
-        } else {
+    /**
+     * Stores the newest version, and returns how.
+     *
+     * @param isDeferred whether the images are the new values
+     */
+    Write.Kind add(
+            long version,
+            HistoryRecord record,
+            List<Bytes> images,
+            boolean isDeferred,
+            Changes changes) {
+        long weight = weight(record, images);
+        if (!isDeferred
+                && !(mayPack
+                        && weight <= PACK_WEIGHT
+                        && totalWeight + weight <= TOTAL_WEIGHT_MAX)) {
             writePack(changes);
-            record.forEachImage(version.number(), version.images(), changes::put);
-            changes.putReadable(Layout.history(version.number()), version.record());
+            record.forEachImage(version, images, changes::put);
+            changes.putReadable(Layout.history(version), record.encode());
+            return Write.Kind.UNPACKED;
         }
+        if (isDeferred && firstDeferred == 0) {
+            firstDeferred = version;
+        }
+        addToOpenPack(new HistoryPack.Version(version, record.encode(), images), weight);
+        if (openWeight >= PACK_WEIGHT) {
+            writePack(changes);
+        }
+        return isDeferred ? Write.Kind.DEFERRED : Write.Kind.PACKED;
+    }
+
+    /** The weight of a version with the images that are really stored. */
+    private static long weight(HistoryRecord record, List<Bytes> images) {
+        long weight = record.weight() - record.imageBytes();
+        for (Bytes image : images) {
+            weight += image.size();
+        }
+        return weight;
     }
 
     private void addToOpenPack(HistoryPack.Version version, long weight) {
@@ -102,19 +131,15 @@ final class HistoryWriter {
         openWeight = 0;
     }
 
-    /**
-     * Deletes the oldest stored version.
-     *
-     * @param record its record; null if that has to be read from the store
-     */
-    void delete(long version, @Nullable HistoryRecord record, Changes changes) {
+    /** Deletes the oldest stored version. */
+    void delete(long version, Changes changes) {
         deletedThrough = version;
         if (!open.isEmpty() && open.get(0).number() == version) {
             writePack(changes);
         }
         Pack oldest = packs.peekFirst();
         if (oldest == null || version < oldest.first()) {
-            deleteEntries(version, record == null ? read(version, changes) : record, changes);
+            deleteEntries(version, read(version, changes), changes);
         } else if (version == oldest.last()) {
             totalWeight -= packs.removeFirst().weight();
             changes.delete(Layout.history(version));
@@ -148,7 +173,7 @@ final class HistoryWriter {
         if (hasPackedFormat) {
             changes.put(
                     Layout.PACKED_META,
-                    new PackedMeta(meta, deletedThrough, newestPacked).encode());
+                    new PackedMeta(meta, deletedThrough, newestPacked, firstDeferred).encode());
         } else {
             changes.put(Layout.META, meta.encode());
         }

@@ -6,7 +6,8 @@ package io.quorate.kv.state;
  *
  * @param versionsMax how far below the newest version a version may be read
  * @param bytesMax the largest size of all changes above the oldest readable version, with the
- *     values that they replaced; beyond it the oldest readable version moves up
+ *     values that they wrote or deleted (before {@link VersionedStore#UPGRADE}: that they
+ *     replaced); beyond it the oldest readable version moves up
  */
 public record KeptWindow(long versionsMax, long bytesMax) {
 

@@ -26,7 +26,7 @@ final class Layout {
     static final Bytes PROGRAMS = Bytes.utf8("p");
     static final Bytes SESSIONS = Bytes.utf8("s");
     static final Bytes OUTCOMES = Bytes.utf8("t");
-    private static final byte BEFORE = 'u';
+    static final Bytes BEFORE = Bytes.utf8("u");
 
     /** The before-image of a key that did not exist. */
     private static final Bytes ABSENT = Bytes.wrap(new byte[] {0});
@@ -87,7 +87,7 @@ final class Layout {
             zeros += key.get(i) == 0 ? 1 : 0;
         }
         byte[] bytes = new byte[PREFIX_BYTES + key.size() + zeros + END_BYTES + Long.BYTES];
-        ByteBuffer out = ByteBuffer.wrap(bytes).put(BEFORE).putLong(incarnation);
+        ByteBuffer out = ByteBuffer.wrap(bytes).put(BEFORE.get(0)).putLong(incarnation);
         if (zeros == 0) {
             key.copyTo(out);
         } else {
@@ -106,7 +106,7 @@ final class Layout {
         }
     }
 
-    /** A before-image: whether there was a value, and the value. */
+    /** An image: whether there is a value, and the value. */
     static Bytes image(Optional<Bytes> value) {
         if (value.isEmpty()) {
             return ABSENT;
@@ -115,6 +115,10 @@ final class Layout {
         image[0] = 1;
         value.get().copyTo(image, 1);
         return Bytes.wrap(image);
+    }
+
+    static int imageSize(Optional<Bytes> value) {
+        return 1 + (value.isPresent() ? value.get().size() : 0);
     }
 
     static Optional<Bytes> valueOf(Bytes image) {

@@ -9,35 +9,40 @@ import java.nio.ByteBuffer;
  * @param oldest the oldest version that may be read
  * @param nowMillis the group's time
  * @param hasPrograms whether a program was ever called
+ * @param isUpgraded whether a put weighs as much as its own value: see {@link VersionHistory}
  */
-record Meta(long oldest, long nowMillis, boolean hasPrograms) {
+record Meta(long oldest, long nowMillis, boolean hasPrograms, boolean isUpgraded) {
 
-    private static final byte FORMAT = 1;
+    /** The first byte. Older builds refuse further bits in it, in stores, snapshots and backups. */
+    private static final int FORMAT = 1;
 
-    /** Builds without programs refuse it, in stores, snapshots and backups. */
-    private static final byte FORMAT_WITH_PROGRAMS = 3;
+    private static final int PROGRAMS = 2;
+    private static final int UPGRADED = 4;
 
-    private static final int BYTES = 1 + 2 * Long.BYTES;
+    static final int BYTES = 1 + 2 * Long.BYTES;
 
     /** The metadata of a state to which nothing was applied. */
-    static final Meta NEW = new Meta(0, 0, false);
+    static final Meta NEW = new Meta(0, 0, false, false);
 
     Bytes encode() {
         byte[] bytes = new byte[BYTES];
         ByteBuffer.wrap(bytes)
-                .put(hasPrograms ? FORMAT_WITH_PROGRAMS : FORMAT)
+                .put((byte) (FORMAT | (hasPrograms ? PROGRAMS : 0) | (isUpgraded ? UPGRADED : 0)))
                 .putLong(oldest)
                 .putLong(nowMillis);
         return Bytes.wrap(bytes);
     }
 
     static Meta decode(Bytes bytes) {
-        if (bytes.size() != BYTES
-                || (bytes.get(0) != FORMAT && bytes.get(0) != FORMAT_WITH_PROGRAMS)) {
+        if (bytes.size() != BYTES || (bytes.get(0) & ~(PROGRAMS | UPGRADED)) != FORMAT) {
             throw new IllegalStateException(
                     "the state of the store has a format that is not known here: " + bytes);
         }
         ByteBuffer in = bytes.asByteBuffer().position(1);
-        return new Meta(in.getLong(), in.getLong(), bytes.get(0) == FORMAT_WITH_PROGRAMS);
+        return new Meta(
+                in.getLong(),
+                in.getLong(),
+                (bytes.get(0) & PROGRAMS) != 0,
+                (bytes.get(0) & UPGRADED) != 0);
     }
 }

@@ -9,27 +9,45 @@ import io.quorate.api.Bytes;
  * @param deletedThrough versions up to this one count as deleted, even if a pack still contains
  *     them
  * @param newestPacked the newest version that was put into a pack; 0 if none was
+ * @param firstDeferred the writes from this version on are deferred; 0 if none is
  */
-record PackedMeta(Meta common, long deletedThrough, long newestPacked) {
+record PackedMeta(Meta common, long deletedThrough, long newestPacked, long firstDeferred) {
 
     /** Stands in the place of the {@link Meta}, so that builds without packs refuse the store. */
     static final Bytes FORMAT = Bytes.wrap(new byte[] {2});
 
     /** The metadata of a state without packs. */
     static PackedMeta withoutPacks(Meta meta) {
-        return new PackedMeta(meta, 0, 0);
+        return new PackedMeta(meta, 0, 0, 0);
+    }
+
+    boolean hasDeferred() {
+        return firstDeferred > 0;
+    }
+
+    boolean isDeferred(long version) {
+        return hasDeferred() && version >= firstDeferred;
+    }
+
+    /** The column families of clients have all writes up to this version, and none above it. */
+    long storedThrough() {
+        return hasDeferred() ? Math.max(firstDeferred - 1, common.oldest()) : Long.MAX_VALUE;
     }
 
     Bytes encode() {
         return Layout.number(deletedThrough)
                 .concat(Layout.number(newestPacked))
-                .concat(common.encode());
+                .concat(common.encode())
+                .concat(hasDeferred() ? Layout.number(firstDeferred) : Bytes.EMPTY);
     }
 
     static PackedMeta decode(Bytes bytes) {
+        int end = 2 * Long.BYTES + Meta.BYTES;
+        boolean defers = bytes.size() == end + Long.BYTES;
         return new PackedMeta(
-                Meta.decode(bytes.slice(2 * Long.BYTES, bytes.size())),
+                Meta.decode(bytes.slice(2 * Long.BYTES, defers ? end : bytes.size())),
                 Layout.number(bytes, 0),
-                Layout.number(bytes, Long.BYTES));
+                Layout.number(bytes, Long.BYTES),
+                defers ? Layout.number(bytes, end) : 0);
     }
 }

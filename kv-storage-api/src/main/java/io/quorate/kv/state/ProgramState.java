@@ -6,7 +6,6 @@ import io.quorate.kv.KvError;
 import io.quorate.kv.KvException;
 import io.quorate.kv.KvLimits;
 import io.quorate.kv.KvOutcome;
-import io.quorate.kv.KvStore;
 import io.quorate.kv.KvView;
 import io.quorate.kv.ProgramCall;
 import io.quorate.kv.ProgramId;
@@ -32,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ProgramState {
 
-    private final KvStore store;
+    private final Queries queries;
     private final Programs available;
     private final Tables tables;
     private final Transactions transactions;
@@ -40,8 +39,8 @@ public final class ProgramState {
     private volatile Deadlines deadlines = new Deadlines(0, Keyspace.NEVER, Keyspace.NEVER);
     private volatile @Nullable ProgramId awaited;
 
-    ProgramState(KvStore store, Programs available, Tables tables, Transactions transactions) {
-        this.store = store;
+    ProgramState(Queries queries, Programs available, Tables tables, Transactions transactions) {
+        this.queries = queries;
         this.available = available;
         this.tables = tables;
         this.transactions = transactions;
@@ -96,7 +95,9 @@ public final class ProgramState {
      * differ.
      */
     void requireAvailable(KvCommand.Action action) {
-        if (action instanceof KvCommand.Run run && !available.all().containsKey(run.program())) {
+        if (action instanceof KvCommand.Run run
+                && !run.program().equals(VersionedStore.UPGRADE)
+                && !available.all().containsKey(run.program())) {
             awaited = run.program();
             throw new ProgramMissingException("this node lacks " + run.program());
         }
@@ -169,15 +170,15 @@ public final class ProgramState {
      */
     public Bytes query(ProgramCall call, KvLimits limits, long nodeMillis) {
         KvOutcome outcome =
-                store.read(
-                        view -> {
+                queries.read(
+                        state -> {
                             RunClock clock =
-                                    new RunClock(StateRecords.meta(view).nowMillis(), nodeMillis);
+                                    new RunClock(state.meta().common().nowMillis(), nodeMillis);
                             return new ProgramRun(
                                             reader(call.program()),
-                                            Draft.ofQuery(view),
+                                            Draft.ofQuery(state),
                                             clock,
-                                            view.position(),
+                                            state.store().position(),
                                             limits,
                                             ThreadLocalRandom.current())
                                     .outcome(call.arguments());
@@ -235,7 +236,7 @@ public final class ProgramState {
         if (deadlines.nextPlain() > nodeMillis) {
             return Optional.empty();
         }
-        return store.read(view -> deadlinesOf(Draft.ofQuery(view), columnFamily).map(which))
+        return queries.read(state -> deadlinesOf(Draft.ofQuery(state), columnFamily).map(which))
                 .filter(deadline -> deadline <= nodeMillis);
     }
 

@@ -78,21 +78,26 @@ final class StateRecords {
         }
     }
 
-    /**
-     * Visits the entries of a range, until the visitor returns false. Returns whether it saw all.
-     */
-    static boolean scan(KvView view, KeyRange range, Changes.Visitor visitor) {
+    /** Visits the entries of a range, until the visitor returns false. */
+    static void scan(KvView view, KeyRange range, boolean reverse, Changes.Visitor visitor) {
         KvCursor cursor = view.cursor(range);
-        for (cursor.seek(range.begin()); cursor.isValid(); cursor.next()) {
+        boolean isValid = reverse ? cursor.seekBelow(range.end()) : cursor.seek(range.begin());
+        while (isValid) {
             Bytes key = cursor.key();
-            if (range.end().isPresent() && key.compareTo(range.end().get()) >= 0) {
-                break;
+            boolean isInside =
+                    reverse
+                            ? key.compareTo(range.begin()) >= 0
+                            : range.end().isEmpty() || key.compareTo(range.end().get()) < 0;
+            if (!isInside || !visitor.entry(key, cursor.value())) {
+                return;
             }
-            if (!visitor.entry(key, cursor.value())) {
-                return false;
+            if (reverse) {
+                cursor.previous();
+            } else {
+                cursor.next();
             }
+            isValid = cursor.isValid();
         }
-        return true;
     }
 
     /**

@@ -30,7 +30,11 @@ record StoredTable(Draft draft, String family) {
 
     /** The deadlines of the column family that was created at a version. */
     static StoredTable ofDeadlines(Draft draft, long incarnation) {
-        return new StoredTable(draft, OF_DEADLINES + incarnation);
+        return new StoredTable(draft, deadlinesFamily(incarnation));
+    }
+
+    static String deadlinesFamily(long incarnation) {
+        return OF_DEADLINES + incarnation;
     }
 
     static boolean isTable(String family) {

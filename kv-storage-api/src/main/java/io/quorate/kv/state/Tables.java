@@ -34,21 +34,19 @@ final class Tables {
         nextDeadlines.put(table, TableSummary.decode(summary).nextDeadline());
     }
 
-    boolean isEmpty() {
-        return nextDeadlines.isEmpty();
+    /** Whether a key of the column family with this incarnation ever had a deadline. */
+    boolean hasDeadlines(long incarnation) {
+        return !nextDeadlines.isEmpty()
+                && nextDeadlines.containsKey(StoredTable.deadlinesFamily(incarnation));
     }
 
-    /**
-     * Begins the draft of a command.
-     *
-     * @param families the column families of clients, with the versions that created them
-     */
-    Draft draft(Changes changes, Map<String, Long> families) {
+    /** Begins the draft of a command. */
+    Draft draft(Changes changes, Families families) {
         return Draft.ofCommand(
                 new StateReader() {
                     @Override
                     public Optional<Bytes> get(String family, Bytes key) {
-                        return exists(family) ? changes.getWritten(family, key) : Optional.empty();
+                        return exists(family) ? changes.get(family, key) : Optional.empty();
                     }
 
                     @Override
@@ -60,11 +58,11 @@ final class Tables {
 
                     @Override
                     public Optional<Long> incarnation(String family) {
-                        return Optional.ofNullable(families.get(family));
+                        return Optional.ofNullable(families.find(family));
                     }
 
                     private boolean exists(String family) {
-                        return nextDeadlines.containsKey(family) || families.containsKey(family);
+                        return nextDeadlines.containsKey(family) || families.find(family) != null;
                     }
                 });
     }

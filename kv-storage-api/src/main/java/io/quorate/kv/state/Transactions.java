@@ -14,30 +14,21 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/**
- * Decides whether a transaction conflicts. If not, writes its changes together with the values that
- * they replace.
- */
+/** Decides whether a transaction conflicts. If not, writes its changes and their history. */
 final class Transactions {
 
     private final VersionHistory history;
     private final Tables tables;
 
-    /** The column families that clients see, with the versions that created them. */
-    private TreeMap<String, Long> families = new TreeMap<>();
+    private final Families families;
 
-    Transactions(VersionHistory history, Tables tables) {
+    Transactions(VersionHistory history, Tables tables, Families families) {
         this.tables = tables;
         this.history = history;
-    }
-
-    void reset(TreeMap<String, Long> newFamilies) {
-        families = newFamilies;
+        this.families = families;
     }
 
     /** Does a single change, which conflicts with nothing. */
@@ -57,7 +48,7 @@ final class Transactions {
                                     + operation.columnFamily()
                                     + "' would be hidden from clients"));
         }
-        return ColumnFamilies.problem(operation, families.keySet());
+        return ColumnFamilies.problem(operation, families.names());
     }
 
     /** Does an operation that was checked. */
@@ -81,12 +72,8 @@ final class Transactions {
         }
 
         private KvOutcome set(String family, Bytes key, Optional<Bytes> value) {
-            WrittenKey written = written(family, key);
-            Bytes image = replace(written, value, changes);
             removeDeadline(family, key, changes);
-            HistoryRecord record = new HistoryRecord(List.of(written), List.of(), image.size());
-            history.add(version, record, List.of(image), changes);
-            return new KvOutcome.Done(version);
+            return write(version, Map.of(new Place(family, key), value), List.of(), changes);
         }
 
         @Override
@@ -94,7 +81,7 @@ final class Transactions {
             String name = create.columnFamily();
             changes.createFamily(name);
             changes.put(Layout.family(name), Layout.number(version));
-            families.put(name, version);
+            families.add(name, version);
             return familyWritten(name);
         }
 
@@ -104,6 +91,7 @@ final class Transactions {
             changeDeadlines(name, StoredTable::clear, changes);
             changes.dropFamily(name);
             changes.delete(Layout.family(name));
+            history.familyDropped(families.incarnation(name), changes);
             families.remove(name);
             return familyWritten(name);
         }
@@ -126,9 +114,7 @@ final class Transactions {
         for (Map.Entry<Place, Optional<Bytes>> entry : values.entrySet()) {
             WrittenKey written = written(entry.getKey().columnFamily(), entry.getKey().key());
             keys.add(written);
-            Bytes image = replace(written, entry.getValue(), changes);
-            images.add(image);
-            imageBytes += image.size();
+            imageBytes += set(written, entry.getValue(), images, changes);
         }
         history.add(version, new HistoryRecord(keys, writeConflicts, imageBytes), images, changes);
         return new KvOutcome.Done(version);
@@ -159,29 +145,41 @@ final class Transactions {
     }
 
     private void removeDeadline(String family, Bytes key, Changes changes) {
-        if (!tables.isEmpty()) {
+        if (tables.hasDeadlines(families.incarnation(family))) {
             changeDeadlines(family, deadlines -> deadlines.delete(key), changes);
         }
     }
 
     private void changeDeadlines(String family, Consumer<StoredTable> change, Changes changes) {
         Draft draft = draft(changes);
-        change.accept(StoredTable.ofDeadlines(draft, Objects.requireNonNull(families.get(family))));
+        change.accept(StoredTable.ofDeadlines(draft, families.incarnation(family)));
         tables.write(draft, changes);
     }
 
     private WrittenKey written(String family, Bytes key) {
-        return new WrittenKey(family, Objects.requireNonNull(families.get(family)), key);
+        return new WrittenKey(family, families.incarnation(family), key);
     }
 
-    /** Sets or removes a key, and returns its before-image: no bytes if nothing changes. */
-    private static Bytes replace(WrittenKey key, Optional<Bytes> value, Changes changes) {
-        Bytes image = changes.image(key.columnFamily(), key.key());
-        if (Layout.valueOf(image).equals(value)) {
-            return Bytes.EMPTY;
+    /**
+     * Sets or removes a key, adds its image to {@code images}, and returns its weight. A deletion
+     * weighs as much as the value that it frees, so the window keeps little deleted data on disk.
+     */
+    private long set(WrittenKey key, Optional<Bytes> value, List<Bytes> images, Changes changes) {
+        if (history.defersWrites()) {
+            images.add(Layout.image(value));
+            return Layout.imageSize(
+                    value.isPresent() ? value : changes.get(key.columnFamily(), key.key()));
         }
-        changes.write(key.columnFamily(), key.key(), value);
-        return image;
+        Optional<Bytes> old = changes.get(key.columnFamily(), key.key());
+        Bytes image = Bytes.EMPTY;
+        if (!old.equals(value)) {
+            changes.write(key.columnFamily(), key.key(), value);
+            image = Layout.image(old);
+        }
+        images.add(image);
+        return history.isUpgraded()
+                ? Layout.imageSize(value.isPresent() ? value : old)
+                : image.size();
     }
 
     /** Commits a transaction as a whole, or not at all. */
@@ -204,7 +202,7 @@ final class Transactions {
 
     private Optional<KvError> problem(long version, Transaction transaction) {
         for (Mutation mutation : transaction.mutations()) {
-            if (!families.containsKey(mutation.columnFamily())) {
+            if (families.find(mutation.columnFamily()) == null) {
                 return Optional.of(new KvError.UnknownColumnFamily(mutation.columnFamily()));
             }
             if (mutation.key().isEmpty() && !(mutation instanceof Mutation.DeleteRange)) {
@@ -218,7 +216,7 @@ final class Transactions {
 
     private Optional<KvError> unknownFamily(List<KeyRange> ranges) {
         for (KeyRange range : ranges) {
-            if (!families.containsKey(range.columnFamily())) {
+            if (families.find(range.columnFamily()) == null) {
                 return Optional.of(new KvError.UnknownColumnFamily(range.columnFamily()));
             }
         }
@@ -240,7 +238,7 @@ final class Transactions {
             return Optional.of(new KvError.VersionTooOld(readVersion, history.oldest()));
         }
         for (KeyRange range : transaction.reads()) {
-            long newest = history.conflicts().newestIn(range);
+            long newest = history.newestIn(range, readVersion);
             if (newest > readVersion) {
                 return Optional.of(new KvError.Conflict(readVersion, newest));
             }

@@ -1,12 +1,15 @@
 package io.quorate.kv.state;
 
 import io.quorate.api.Bytes;
+import io.quorate.kv.HeldState;
 import io.quorate.kv.KvContents;
 import io.quorate.kv.KvEntry;
 import io.quorate.kv.KvStore;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +26,16 @@ public final class UnpackedContents implements KvContents {
         this.stored = stored;
     }
 
+    /**
+     * Shows a store that {@link KvStore#defersWrites defers writes}, as every other store has it:
+     * with the present values, and with before-images. Reading it loads the window into memory.
+     *
+     * @param held the same state as {@code stored}, which is read while a query of this runs
+     */
+    public static KvContents withDeferredWrites(KvContents stored, HeldState held) {
+        return new PresentContents(new UnpackedContents(stored), held);
+    }
+
     @Override
     public long position() {
         return stored.position();
@@ -35,12 +48,18 @@ public final class UnpackedContents implements KvContents {
         unpacker.endFamily();
     }
 
-    /** Relies on the order of keys: packed metadata, history, metadata, and last before-images. */
+    /**
+     * Relies on the order of keys: packed metadata, column families, history, metadata, and last
+     * before-images.
+     */
     private static final class Unpacker implements Visitor {
         private final Visitor target;
 
         /** Before-images from packs, which wait for their place; once sorted, the next is last. */
         private final List<KvEntry> images = new ArrayList<>();
+
+        /** Those of the column families that exist. */
+        private final Set<Long> incarnations = new HashSet<>(Set.of(0L));
 
         private boolean inState;
 
@@ -81,7 +100,9 @@ public final class UnpackedContents implements KvContents {
                 for (HistoryPack.Version version :
                         HistoryPack.decode(value, packed.deletedThrough())) {
                     target.entry(Layout.history(version.number()), version.record());
-                    version.forEachImage((place, image) -> images.add(new KvEntry(place, image)));
+                    if (!packed.isDeferred(version.number())) {
+                        version.forEachImage((place, image) -> addImage(place, image, packed));
+                    }
                 }
             } else if (key.equals(Layout.META)) {
                 images.sort((one, other) -> other.key().compareTo(one.key()));
@@ -91,7 +112,17 @@ public final class UnpackedContents implements KvContents {
                         && images.get(images.size() - 1).key().compareTo(key) < 0) {
                     passNextImage();
                 }
+                if (key.startsWith(Layout.FAMILIES)) {
+                    incarnations.add(Layout.number(value, 0));
+                }
                 target.entry(key, value);
+            }
+        }
+
+        private void addImage(Bytes place, Bytes image, PackedMeta packed) {
+            if (!packed.common().isUpgraded()
+                    || incarnations.contains(Layout.number(place, Layout.BEFORE.size()))) {
+                images.add(new KvEntry(place, image));
             }
         }
 

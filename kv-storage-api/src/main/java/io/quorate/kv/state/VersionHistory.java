@@ -2,37 +2,53 @@ package io.quorate.kv.state;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.KeyRange;
+import io.quorate.kv.KvStore;
 import io.quorate.kv.KvView;
-import io.quorate.kv.state.HistoryRecord.WrittenKey;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.LongPredicate;
 
 /**
- * The writes above the oldest readable version. They decide about conflicts, and show which old
- * values can be deleted when their versions are no longer readable.
+ * The writes above the oldest readable version, as the applying thread sees them. It moves the
+ * window, and decides conflicts.
  *
- * <p>Invariant: it depends on the applied commands alone, and can be rebuilt from the store.
+ * <p>A state begins by weighing each write with the value that it replaces, which takes a read.
+ * After its {@link #upgrade} a put weighs as much as its own value, and a store that {@link
+ * KvStore#defersWrites defers writes} reads nothing for it.
+ *
+ * <p>Invariant: weights and conflicts depend on the applied commands alone, and can be rebuilt from
+ * the store.
  */
 final class VersionHistory {
 
-    private final KeptWindow window;
+    private final KeptWindow bounds;
+    private final Families families;
     private final HistoryWriter writer;
-    private final ConflictIndex conflicts = new ConflictIndex();
+    private final boolean mayDefer;
+    private final WrittenRanges ranges = new WrittenRanges();
 
-    /** Records above {@link #oldest}, in order. */
-    private final HistoryQueue kept = new HistoryQueue();
-
-    /**
-     * Versions of records at or below {@link #oldest}, in order. Their records are in the store.
-     */
+    /** Versions at or below {@link #oldest} whose history is still stored, in order. */
     private final ArrayDeque<Long> expired = new ArrayDeque<>();
 
-    private long keptWeight;
+    private KeptVersions kept = new KeptVersions();
+    private volatile Window window = Window.EMPTY;
     private long oldest;
+    private boolean upgraded;
 
-    VersionHistory(KeptWindow window, HistoryWriter writer) {
-        this.writer = writer;
-        this.window = window;
+    /** The value of {@link #oldest} when the last batch ended. */
+    private long oldestStored;
+
+    VersionHistory(KeptWindow bounds, Families families, KvStore store) {
+        this.bounds = bounds;
+        this.families = families;
+        this.writer = new HistoryWriter(store.packsHistory());
+        this.mayDefer = store.packsHistory() && store.defersWrites();
+    }
+
+    /** Any thread may call this. */
+    Window window() {
+        return window;
     }
 
     /** The oldest version that may be read. */
@@ -41,7 +57,7 @@ final class VersionHistory {
     }
 
     long keptWeight() {
-        return keptWeight;
+        return kept.weight();
     }
 
     int size() {
@@ -53,81 +69,162 @@ final class VersionHistory {
         return expired.size();
     }
 
-    ConflictIndex conflicts() {
-        return conflicts;
+    /** The number of written keys and ranges that conflicts depend on. */
+    int writes() {
+        int count = ranges.size();
+        for (Segment segment : window.segmentsAbove(oldest)) {
+            count += segment.size() - segment.firstAbove(oldest);
+        }
+        return count;
+    }
+
+    boolean isUpgraded() {
+        return upgraded;
+    }
+
+    /** Whether new values go to the history, and to their column families only later. */
+    boolean defersWrites() {
+        return upgraded && mayDefer;
     }
 
     /** Starts again with the history of a store. */
     void load(KvView view) {
-        kept.clear();
+        Meta meta = StateRecords.meta(view);
+        oldest = meta.oldest();
+        oldestStored = oldest;
+        upgraded = meta.isUpgraded();
+        kept = new KeptVersions();
         expired.clear();
-        conflicts.clear();
-        keptWeight = 0;
-        oldest = StateRecords.meta(view).oldest();
+        ranges.clear();
         writer.load(view, this::load);
+        window = Window.load(view);
     }
 
     private void load(HistoryRecord record, long version) {
         if (version > oldest) {
-            keep(version, record, record.encode());
+            keep(version, record);
         } else {
             expired.add(version);
         }
     }
 
-    private void keep(long version, HistoryRecord record, Bytes encoded) {
-        for (WrittenKey written : record.keys()) {
-            conflicts.add(written.columnFamily(), written.key(), version);
-        }
+    private void keep(long version, HistoryRecord record) {
         for (KeyRange range : record.ranges()) {
-            conflicts.add(range, version);
+            ranges.add(range, version);
         }
-        kept.add(version, encoded);
-        keptWeight += record.weight();
+        kept.add(version, record.weight());
     }
 
     /** Adds the writes of the newest version, with images as in a {@link HistoryPack.Version}. */
     void add(long version, HistoryRecord record, List<Bytes> images, Changes changes) {
-        Bytes encoded = record.encode();
-        writer.add(new HistoryPack.Version(version, encoded, images), record, changes);
-        keep(version, record, encoded);
+        Write.Kind kind = writer.add(version, record, images, defersWrites(), changes);
+        Window longer = window.add(version, record, kind, images);
+        if (longer != window) {
+            window = longer;
+        }
+        keep(version, record);
     }
 
-    /** Moves the window up to {@code version}, and deletes some of the records below it. */
+    /** The newest version that wrote into a range, if that is above {@code readVersion}. */
+    long newestIn(KeyRange range, long readVersion) {
+        if (range.isEmpty()) {
+            return 0;
+        }
+        long incarnation = families.incarnation(range.columnFamily());
+        long newest = ranges.newestIn(range);
+        if (range.end().equals(Optional.of(KeyRange.after(range.begin())))) {
+            return Math.max(newest, newestOf(incarnation, range.begin()));
+        }
+        WindowKeys keys = window.keys(readVersion, incarnation, range, false);
+        for (Bytes key = keys.next(); key != null; key = keys.next()) {
+            newest = Math.max(newest, newestOf(incarnation, key));
+        }
+        return newest;
+    }
+
+    private long newestOf(long incarnation, Bytes key) {
+        Write write = window.newest(incarnation, key);
+        return write == null ? 0 : write.version();
+    }
+
+    /** Moves the window up to {@code version}, and deletes history below it. */
     void advance(long version, Changes changes) {
-        int collected = 0;
-        while (collected < VersionedStore.DELETED_PER_COMMAND && !expired.isEmpty()) {
-            writer.delete(expired.removeFirst(), null, changes);
-            collected++;
+        long weight = kept.weight();
+        oldest = Math.max(oldest, version - bounds.versionsMax());
+        while (kept.size() > 0 && (kept.first() <= oldest || kept.weight() > bounds.bytesMax())) {
+            long first = kept.removeFirst();
+            oldest = Math.max(oldest, first);
+            expired.add(first);
         }
-        oldest = Math.max(oldest, version - window.versionsMax());
-        while (kept.size() > 0
-                && (kept.firstVersion() <= oldest || keptWeight > window.bytesMax())) {
-            long first = kept.firstVersion();
-            HistoryRecord record = kept.removeFirst();
-            expire(first, record);
-            if (collected < VersionedStore.DELETED_PER_COMMAND) {
-                writer.delete(first, record, changes);
-                collected++;
-            } else {
-                expired.add(first);
-            }
+        ranges.forgetThrough(oldest);
+        if (defersWrites()) {
+            changes.reserve(weight - kept.weight());
+        }
+        // An upgraded state keeps no expired history: storing a deferred write overwrites the value
+        // that its before-image is derived from.
+        deleteExpired(upgraded ? Integer.MAX_VALUE : VersionedStore.DELETED_PER_COMMAND, changes);
+    }
+
+    private void deleteExpired(int most, Changes changes) {
+        for (int i = 0; i < most && !expired.isEmpty(); i++) {
+            writer.delete(expired.removeFirst(), changes);
         }
     }
 
-    private void expire(long version, HistoryRecord record) {
-        keptWeight -= record.weight();
-        oldest = Math.max(oldest, version);
-        for (WrittenKey written : record.keys()) {
-            conflicts.forget(written.columnFamily(), written.key(), version);
+    /** From now on a put weighs as much as its own value. Does nothing the second time. */
+    void upgrade(Changes changes) {
+        if (!upgraded) {
+            upgraded = true;
+            deleteExpired(Integer.MAX_VALUE, changes);
+            deleteImages(incarnation -> families.name(incarnation) == null, changes);
         }
-        for (KeyRange range : record.ranges()) {
-            conflicts.forget(range, oldest);
+    }
+
+    /**
+     * An upgraded state has no before-images of dropped column families, since those of deferred
+     * writes are dropped with them. {@link UnpackedContents} omits those in packs.
+     */
+    void familyDropped(long incarnation, Changes changes) {
+        if (upgraded) {
+            deleteImages(other -> other == incarnation, changes);
         }
+    }
+
+    private void deleteImages(LongPredicate incarnations, Changes changes) {
+        window.forEachAbove(
+                oldest,
+                write -> {
+                    if (write.kind() == Write.Kind.UNPACKED
+                            && incarnations.test(write.incarnation())) {
+                        changes.delete(
+                                Layout.before(write.incarnation(), write.key(), write.version()));
+                    }
+                    return true;
+                });
     }
 
     /** Ends a batch of commands, at the group's time. */
     void finish(long nowMillis, boolean hasPrograms, Changes changes) {
-        writer.finish(new Meta(oldest, nowMillis, hasPrograms), changes);
+        if (defersWrites()) {
+            window.forEachAbove(oldestStored, write -> storeIfExpired(write, changes));
+        }
+        oldestStored = oldest;
+        writer.finish(new Meta(oldest, nowMillis, hasPrograms, upgraded), changes);
+    }
+
+    private boolean storeIfExpired(Write write, Changes changes) {
+        if (write.version() > oldest) {
+            return false;
+        }
+        String family = families.name(write.incarnation());
+        if (write.isDeferred() && family != null) {
+            changes.writeUnread(family, write.key(), Layout.valueOf(write.image()));
+        }
+        return true;
+    }
+
+    /** The store has the batch, so readers find there what has left the window. */
+    void stored() {
+        window = window.dropThrough(oldest);
     }
 }

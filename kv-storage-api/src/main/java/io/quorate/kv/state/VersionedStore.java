@@ -15,6 +15,7 @@ import io.quorate.kv.KvStatistics;
 import io.quorate.kv.KvStore;
 import io.quorate.kv.KvView;
 import io.quorate.kv.PositionedCommand;
+import io.quorate.kv.ProgramId;
 import io.quorate.kv.RangeQuery;
 import io.quorate.kv.RangeResult;
 import io.quorate.kv.SessionCall;
@@ -29,7 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
-import java.util.function.BiFunction;
+import java.util.function.Supplier;
 
 /**
  * A {@link KvStore} with versions, transactions, sessions and programs. A command's version is its
@@ -46,8 +47,14 @@ import java.util.function.BiFunction;
 public final class VersionedStore {
 
     /**
-     * The most outdated versions that one command deletes: several, so that they do not pile up.
+     * A {@link KvCommand.Run} of this name upgrades the state: from then on the window weighs a put
+     * by its own value, so a write needs no read. It is no program that clients can call. It has
+     * that form since an older build stops at a program that it lacks, where it would skip a new
+     * kind of command. Propose it only once all replicas know it.
      */
+    public static final ProgramId UPGRADE = new ProgramId(Programs.RESERVED_NAME, 2);
+
+    /** The most outdated versions that one command deletes before the {@link #UPGRADE}. */
     public static final int DELETED_PER_COMMAND = 4;
 
     /** The size of changes at which a step of {@link #applyInSteps} ends. */
@@ -60,14 +67,13 @@ public final class VersionedStore {
     private final Sessions sessions = new Sessions();
     private final Transactions transactions;
     private final ProgramState programs;
-    private final RecentValues recent = new RecentValues();
+    private final Families families = new Families();
+    private final Queries queries;
     private volatile KvStatistics stats;
     private volatile int outdated;
 
-    private volatile HistoryIndex index = new HistoryIndex();
-
-    /** Whether the state may be replaced at any moment. */
-    private volatile boolean restoring;
+    private volatile boolean upgraded;
+    private volatile DeferredSize deferredSize = DeferredSize.NONE;
 
     private long committed;
     private long aborted;
@@ -95,10 +101,11 @@ public final class VersionedStore {
     /** The same with the given programs. */
     public VersionedStore(KvStore store, KeptWindow window, Programs available) {
         this.store = store;
-        this.history = new VersionHistory(window, new HistoryWriter(store.packsHistory()));
+        this.history = new VersionHistory(window, families, store);
+        this.queries = new Queries(store, history, families);
         Tables tables = new Tables();
-        this.transactions = new Transactions(history, tables);
-        this.programs = new ProgramState(store, available, tables, transactions);
+        this.transactions = new Transactions(history, tables, families);
+        this.programs = new ProgramState(queries, available, tables, transactions);
         load();
         this.stats = statsOfNow();
     }
@@ -107,7 +114,7 @@ public final class VersionedStore {
         store.read(
                 view -> {
                     Meta meta = StateRecords.meta(view);
-                    transactions.reset(StateRecords.families(view));
+                    families.reset(StateRecords.families(view));
                     StateRecords.requireOurs(view, StateRecords.families(view));
                     established = StateRecords.exist(view);
                     history.load(view);
@@ -180,8 +187,7 @@ public final class VersionedStore {
     private void applyStep(
             Iterator<PositionedCommand> rest, long stepBytes, List<KvOutcome> outcomes) {
         whole = false;
-        recent.beginChange();
-        Changes changes = new Changes(store, recent);
+        Changes changes = new Changes(store, families, history);
         while (rest.hasNext() && changes.heldBytes() < stepBytes) {
             PositionedCommand command = rest.next();
             changes.moveTo(command.position());
@@ -190,7 +196,7 @@ public final class VersionedStore {
         }
         history.finish(sessions.nowMillis(), !programs.used().isEmpty(), changes);
         store(changes);
-        recent.endChange();
+        history.stored();
         programs.publish(sessions.nowMillis());
         whole = true;
         stats = statsOfNow();
@@ -278,6 +284,10 @@ public final class VersionedStore {
 
         @Override
         public KvOutcome onRun(KvCommand.Run run) {
+            if (run.program().equals(UPGRADE)) {
+                history.upgrade(changes);
+                return new KvOutcome.Done(version);
+            }
             return programs.run(version, run, sessions.nowMillis(), changes);
         }
 
@@ -298,12 +308,13 @@ public final class VersionedStore {
 
     private KvStatistics statsOfNow() {
         outdated = history.outdated();
+        upgraded = history.isUpgraded();
         return new KvStatistics(
                 store.appliedPosition(),
                 history.oldest(),
                 history.size(),
                 history.keptWeight(),
-                history.conflicts().size(),
+                history.writes(),
                 sessions.size(),
                 sessions.nowMillis(),
                 StoreSize.NONE,
@@ -318,6 +329,11 @@ public final class VersionedStore {
         return outdated;
     }
 
+    /** Whether the {@link #UPGRADE} was applied. */
+    public boolean isUpgraded() {
+        return upgraded;
+    }
+
     /** The group's time, in milliseconds since 1970; 0 if no command was applied. */
     public long timeMillis() {
         return stats.timeMillis();
@@ -325,16 +341,22 @@ public final class VersionedStore {
 
     /** Figures about the state, as of the last {@link #apply}; its size as of now. */
     public KvStatistics stats() {
-        StoreSize size = StoreSize.NONE;
+        StoreSize size = upgraded ? sizeOf(this::deferredSize) : StoreSize.NONE;
         for (String family : columnFamilies()) {
-            size = size.plus(sizeOf(family));
+            size = size.plus(sizeOf(() -> store.size(family)));
         }
-        return stats.withSize(size);
+        return stats.withSize(new StoreSize(Math.max(0, size.keys()), Math.max(0, size.bytes())));
     }
 
-    private StoreSize sizeOf(String family) {
+    private StoreSize deferredSize() {
+        DeferredSize counted = queries.read(deferredSize::in);
+        deferredSize = counted;
+        return counted.size();
+    }
+
+    private static StoreSize sizeOf(Supplier<StoreSize> part) {
         try {
-            return store.size(family);
+            return part.get();
         } catch (KvException | ConsensusException gone) {
             // The family was dropped in the meantime, or the store was closed.
             return StoreSize.NONE;
@@ -347,15 +369,13 @@ public final class VersionedStore {
     }
 
     /**
-     * The value of a key, now. A recently written one comes from memory, so the store may not be
-     * asked.
+     * The value of a key, now.
      *
      * @throws KvException with {@link KvError.UnknownColumnFamily}
      */
     public Optional<Bytes> get(String columnFamily, Bytes key) {
         requireVisible(columnFamily);
-        Bytes image = recent.storedImage(columnFamily, key);
-        return image != null ? Layout.valueOf(image) : store.get(columnFamily, key);
+        return queries.get(columnFamily, key);
     }
 
     /**
@@ -366,8 +386,7 @@ public final class VersionedStore {
      */
     public Optional<Bytes> get(String columnFamily, Bytes key, long version) {
         requireVisible(columnFamily);
-        return readPast(
-                (view, known) -> new PastReader(view, known, columnFamily, version).get(key));
+        return queries.read(state -> state.at(columnFamily, version).get(key));
     }
 
     /**
@@ -377,7 +396,7 @@ public final class VersionedStore {
      */
     public RangeResult range(RangeQuery query) {
         requireVisible(query.columnFamily());
-        return store.range(query);
+        return queries.read(state -> state.present(query.columnFamily()).range(query));
     }
 
     /**
@@ -388,9 +407,7 @@ public final class VersionedStore {
      */
     public RangeResult range(RangeQuery query, long version) {
         requireVisible(query.columnFamily());
-        return readPast(
-                (view, known) ->
-                        new PastReader(view, known, query.columnFamily(), version).range(query));
+        return queries.read(state -> state.at(query.columnFamily(), version).range(query));
     }
 
     /**
@@ -399,16 +416,7 @@ public final class VersionedStore {
      * @param readers runs its queries
      */
     public Optional<HeldVersion> hold(long version, Executor readers) {
-        return store.hold().map(state -> new HeldRanges(state, version, readers));
-    }
-
-    /** Runs a query with the shared index, or with its own if the state is replaced meanwhile. */
-    private <T> T readPast(BiFunction<KvView, HistoryIndex, T> query) {
-        HistoryIndex known = index;
-        return store.read(
-                view ->
-                        query.apply(
-                                view, !restoring && known == index ? known : new HistoryIndex()));
+        return queries.hold(version, readers);
     }
 
     /**
@@ -421,7 +429,7 @@ public final class VersionedStore {
      */
     public ChangePage changes(ChangeQuery query) {
         requireVisible(query.columnFamily());
-        return readPast((view, known) -> new ChangeReader(view, known, query).read());
+        return queries.read(state -> new ChangeReader(state, query).read());
     }
 
     /**
@@ -463,16 +471,17 @@ public final class VersionedStore {
     /** As {@link KvStore#restore}. */
     public void restore(long position, InputStream in) throws IOException {
         requireWhole();
-        recent.clear();
-        restoring = true;
+        queries.restoreBegins();
         try {
             store.restore(position, in);
-        } finally {
-            index = new HistoryIndex();
-            restoring = false;
+        } catch (IOException | RuntimeException e) {
+            queries.restoreEnded();
+            throw e;
         }
+        queries.restored();
         whole = false;
         load();
+        queries.restoreEnded();
         whole = true;
         stats = statsOfNow();
         tellListeners();

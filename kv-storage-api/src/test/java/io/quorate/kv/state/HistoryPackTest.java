@@ -108,27 +108,6 @@ class HistoryPackTest {
                 .allMatch(entry -> HistoryPack.isPack(entry.value()));
     }
 
-    @Test
-    void readersShareAnIndexUntilMostOfItIsNoLongerNeeded() {
-        VersionedStore store = new VersionedStore(packing);
-        HistoryIndex shared = new HistoryIndex();
-        store.apply(puts(5_000, 1));
-        PackedImages first = images(shared, position - 1);
-        assertThat(images(shared, 1)).as("far back").isNotSameAs(first);
-
-        store.apply(puts(200, 20_000));
-        assertThat(images(shared, position - 1)).isSameAs(first);
-        PackedImages second = images(shared, position - 1);
-        assertThat(second).as("after 4 MB").isNotSameAs(first);
-
-        store.apply(puts(5_000, 1));
-        assertThat(images(shared, position - 1)).as("after a gap").isNotSameAs(second);
-    }
-
-    private PackedImages images(HistoryIndex shared, long version) {
-        return raw.read(view -> shared.images(view, StateRecords.packedMeta(view), version));
-    }
-
     /** The store begins without packs, and large values keep getting entries of their own. */
     @Test
     void bothFormsTogetherReadLikeOne() {
@@ -165,17 +144,21 @@ class HistoryPackTest {
     }
 
     @Test
-    void anOlderViewIgnoresWhatNewerReadersHaveIndexed() {
+    void anOlderViewIgnoresLaterWritesInTheWindow() {
         KvStore older = MemoryStores.packing(MemoryStores.open());
         List<PositionedCommand> common = List.of(put(1, 40_000), put(2, 1));
         new VersionedStore(older).apply(common);
         new VersionedStore(packing).apply(common);
         new VersionedStore(packing).apply(puts(2, 1));
+        Window later = packing.read(Window::load);
 
-        HistoryIndex shared = new HistoryIndex();
         for (KvStore store : List.of(packing, older)) {
             Optional<Bytes> value =
-                    store.read(view -> new PastReader(view, shared, MAIN, 1).get(key(1)));
+                    store.read(
+                            view ->
+                                    new StateView(view, StateRecords.packedMeta(view), later)
+                                            .at(MAIN, 1)
+                                            .get(key(1)));
             assertThat(value.map(Bytes::size)).contains(40_000);
         }
     }

@@ -2,11 +2,13 @@ package io.quorate.kv.state;
 
 import io.quorate.api.Settings;
 import io.quorate.api.StateSnapshot;
+import io.quorate.kv.HeldState;
 import io.quorate.kv.KvContents;
 import io.quorate.kv.KvLimits;
 import io.quorate.kv.KvSnapshotFormat;
 import io.quorate.kv.KvStore;
 import io.quorate.kv.KvStoreContext;
+import io.quorate.kv.KvView;
 import io.quorate.kv.MemoryKvStoreProvider;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -18,6 +20,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Opens empty stores in memory. */
 final class MemoryStores {
@@ -26,11 +29,22 @@ final class MemoryStores {
 
     /** A store that packs its history, and keeps its entries in {@code raw}. */
     static KvStore packing(KvStore raw) {
+        return packing(raw, false);
+    }
+
+    /** The same, which also defers writes once its state is upgraded. */
+    static KvStore deferring(KvStore raw) {
+        return packing(raw, true);
+    }
+
+    private static KvStore packing(KvStore raw, boolean defers) {
         InvocationHandler handler =
                 (proxy, method, arguments) ->
                         switch (method.getName()) {
                             case "packsHistory" -> true;
-                            case "digest", "snapshot", "view" -> method.invoke(unpacked(raw));
+                            case "defersWrites" -> defers;
+                            case "digest", "snapshot", "view" ->
+                                    method.invoke(unpacked(raw, defers));
                             default -> invoke(method, raw, arguments);
                         };
         return proxy(handler);
@@ -60,15 +74,28 @@ final class MemoryStores {
     }
 
     /** A copy without packs. Restoring it checks the order of its keys. */
-    private static KvStore unpacked(KvStore raw) throws IOException {
+    private static KvStore unpacked(KvStore raw, boolean defers) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        KvSnapshotFormat.write(new UnpackedContents(new Contents(raw.appliedPosition(), raw)), out);
+        Contents stored = new Contents(raw.appliedPosition(), raw);
+        KvSnapshotFormat.write(
+                defers
+                        ? UnpackedContents.withDeferredWrites(stored, stored)
+                        : new UnpackedContents(stored),
+                out);
         KvStore copy = open();
         copy.restore(raw.appliedPosition(), new ByteArrayInputStream(out.toByteArray()));
         return copy;
     }
 
-    private record Contents(long position, KvStore store) implements KvContents {
+    private record Contents(long position, KvStore store) implements KvContents, HeldState {
+        @Override
+        public <T> T read(Function<KvView, T> query) {
+            return store.read(query);
+        }
+
+        @Override
+        public void close() {}
+
         @Override
         public void forEach(Visitor visitor) throws IOException {
             KvSnapshotFormat.read(position, snapshotOf(store), visitor);

@@ -45,6 +45,12 @@ final class RandomCommands {
         return commands;
     }
 
+    /** An action at the next position. */
+    PositionedCommand next(KvCommand.Action action) {
+        return new PositionedCommand(
+                ++position, new KvCommand(action, Optional.empty(), timeMillis));
+    }
+
     /** Whether something happens that does so once in {@code times}. */
     boolean once(int times) {
         return random.nextInt(times) == 0;
@@ -110,7 +116,7 @@ final class RandomCommands {
         }
     }
 
-    private KeyRange range() {
+    KeyRange range() {
         Bytes one = key();
         Bytes other = key();
         boolean ordered = one.compareTo(other) <= 0;
@@ -120,11 +126,11 @@ final class RandomCommands {
                 random.nextInt(5) == 0 ? Optional.empty() : Optional.of(ordered ? other : one));
     }
 
-    private String family() {
+    String family() {
         return FAMILIES.get(random.nextInt(FAMILIES.size()));
     }
 
-    private Bytes key() {
+    Bytes key() {
         byte[] key = new byte[random.nextInt(80) == 0 ? 0 : 1 + random.nextInt(3)];
         for (int i = 0; i < key.length; i++) {
             key[i] = ALPHABET[random.nextInt(ALPHABET.length)];

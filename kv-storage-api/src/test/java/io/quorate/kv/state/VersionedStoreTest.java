@@ -58,16 +58,6 @@ class VersionedStoreTest {
     }
 
     @Test
-    void recentValueIsReadWithoutTheStore() {
-        versions.apply(List.of(put(1)));
-        List<String> calls = new ArrayList<>();
-        beforeStoreCall = calls::add;
-
-        assertThat(get()).contains(Bytes.utf8("v1"));
-        assertThat(calls).isEmpty();
-    }
-
-    @Test
     void valueIsNotReadBeforeItIsStoredNorAfterTheStoreFailed() {
         versions.apply(List.of(put(1)));
         beforeStoreCall =
@@ -93,6 +83,7 @@ class VersionedStoreTest {
         beforeStoreCall =
                 method -> {
                     if (method.equals("read")) {
+                        beforeStoreCall = next -> {};
                         whileLoading.add(get());
                     }
                 };

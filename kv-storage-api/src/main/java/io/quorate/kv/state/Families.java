@@ -1,0 +1,52 @@
+package io.quorate.kv.state;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The column families of clients, each with its incarnation: the version that created it. Changed
+ * by the applying thread, so other threads may find it ahead of the store.
+ */
+final class Families {
+
+    private final Map<String, Long> incarnations = new ConcurrentHashMap<>();
+    private final Map<Long, String> names = new HashMap<>();
+
+    void reset(Map<String, Long> stored) {
+        incarnations.clear();
+        names.clear();
+        stored.forEach(this::add);
+    }
+
+    void add(String name, long incarnation) {
+        incarnations.put(name, incarnation);
+        names.put(incarnation, name);
+    }
+
+    void remove(String name) {
+        names.remove(incarnations.remove(name));
+    }
+
+    Set<String> names() {
+        return incarnations.keySet();
+    }
+
+    /** The incarnation of a column family; null if it does not exist. Any thread. */
+    @Nullable Long find(String name) {
+        return incarnations.get(name);
+    }
+
+    /** The incarnation of a column family that exists. */
+    long incarnation(String name) {
+        return Objects.requireNonNull(incarnations.get(name));
+    }
+
+    /** The name of an incarnation; null if it was dropped. */
+    @Nullable String name(long incarnation) {
+        return names.get(incarnation);
+    }
+}

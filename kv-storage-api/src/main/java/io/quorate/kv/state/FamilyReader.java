@@ -1,0 +1,85 @@
+package io.quorate.kv.state;
+
+import io.quorate.api.Bytes;
+import io.quorate.kv.KeyRange;
+import io.quorate.kv.KvEntry;
+import io.quorate.kv.RangePage;
+import io.quorate.kv.RangeQuery;
+import io.quorate.kv.RangeResult;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Reads a column family of clients at a version. The value of a key is, in this order: its newest
+ * deferred write up to the version, its first before-image above the version, or the stored one.
+ *
+ * @param incarnation the version that created the column family
+ */
+record FamilyReader(StateView state, String family, long incarnation, long version) {
+
+    /** The same column family at another readable version. */
+    FamilyReader at(long other) {
+        return new FamilyReader(state, family, incarnation, other);
+    }
+
+    Optional<Bytes> get(Bytes key) {
+        return get(key, () -> state.store().get(family, key));
+    }
+
+    private Optional<Bytes> get(Bytes key, Supplier<Optional<Bytes>> stored) {
+        if (state.meta().isDeferred(version)) {
+            Write earlier = state.window().newestThrough(version, incarnation, key);
+            return earlier != null && earlier.isDeferred() ? earlier.value() : stored.get();
+        }
+        return beforeImage(key).map(Layout::valueOf).orElseGet(stored);
+    }
+
+    /** The first one above the version, whether it is in a pack or an entry of its own. */
+    private Optional<Bytes> beforeImage(Bytes key) {
+        Write newest = state.window().newest(incarnation, key);
+        if (newest == null || newest.version() <= version || !StateRecords.exist(state.store())) {
+            return Optional.empty();
+        }
+        Write packed =
+                state.window().firstPacked(version, state.meta().newestPacked(), incarnation, key);
+        KeyRange earlier =
+                new KeyRange(
+                        Layout.FAMILY,
+                        Layout.before(incarnation, key, version + 1),
+                        Optional.of(
+                                Layout.before(
+                                        incarnation,
+                                        key,
+                                        packed == null ? Long.MAX_VALUE : packed.version())));
+        return state.store()
+                .first(earlier)
+                .map(KvEntry::value)
+                .or(
+                        () ->
+                                Optional.ofNullable(packed)
+                                        .map(write -> Bytes.wrap(write.image().toByteArray())));
+    }
+
+    RangeResult range(RangeQuery query) {
+        RangePage page = new RangePage(query);
+        forEach(query.range(), query.reverse(), page::add);
+        return page.result();
+    }
+
+    void forEach(KeyRange range, boolean reverse, Changes.Visitor visitor) {
+        if (!range.isEmpty()) {
+            WindowMerge merge = merge(range, reverse, visitor);
+            StateRecords.scan(state.store(), range, reverse, merge);
+            merge.finish();
+        }
+    }
+
+    /** Turns the stored entries of a range into those at the version. */
+    WindowMerge merge(KeyRange range, boolean reverse, Changes.Visitor visitor) {
+        long above = Math.min(version, state.meta().storedThrough());
+        return new WindowMerge(
+                state.window().keys(above, incarnation, range, reverse),
+                (key, stored) -> get(key, () -> stored),
+                visitor);
+    }
+}

@@ -1,0 +1,47 @@
+package io.quorate.kv.state;
+
+/** The versions of the window that have a history, the oldest first, with their weights. */
+final class KeptVersions {
+
+    /** A ring of pairs: version, weight. Its length is a power of two. */
+    private long[] ring = new long[16];
+
+    private int head;
+    private int size;
+    private long weight;
+
+    int size() {
+        return size;
+    }
+
+    /** The sum of all weights. */
+    long weight() {
+        return weight;
+    }
+
+    void add(long version, long versionWeight) {
+        if (2 * size == ring.length) {
+            long[] larger = new long[2 * ring.length];
+            System.arraycopy(ring, head, larger, 0, ring.length - head);
+            System.arraycopy(ring, 0, larger, ring.length - head, head);
+            ring = larger;
+            head = 0;
+        }
+        int at = (head + 2 * size++) & (ring.length - 1);
+        ring[at] = version;
+        ring[at + 1] = versionWeight;
+        weight += versionWeight;
+    }
+
+    long first() {
+        return ring[head];
+    }
+
+    long removeFirst() {
+        long version = ring[head];
+        weight -= ring[head + 1];
+        head = (head + 2) & (ring.length - 1);
+        size--;
+        return version;
+    }
+}

@@ -1,0 +1,67 @@
+package io.quorate.kv.state;
+
+import io.quorate.api.Bytes;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The keys of a segment in order. Readers of ranges keep it up to date, so writes do not pay. */
+final class KeyOrder {
+
+    private final Segment segment;
+    private int[] sorted = {};
+
+    /** The number of writes that {@link #sorted} covers. */
+    private int covered;
+
+    KeyOrder(Segment segment) {
+        this.segment = segment;
+    }
+
+    /** As {@link Segment#sortedKeys}. */
+    synchronized int[] current() {
+        int size = segment.size();
+        List<Integer> added = new ArrayList<>();
+        for (int index = covered; index < size; index++) {
+            if (segment.previous(index) == Segment.NONE) {
+                added.add(index);
+            }
+        }
+        if (!added.isEmpty()) {
+            added.sort(
+                    (one, other) ->
+                            segment.compare(one, segment.incarnation(other), segment.key(other)));
+            sorted = merged(added);
+        }
+        covered = size;
+        return sorted;
+    }
+
+    private int[] merged(List<Integer> added) {
+        int[] merged = new int[sorted.length + added.size()];
+        int from = 0;
+        for (int i = 0; i < added.size(); i++) {
+            int index = added.get(i);
+            int to = search(segment, sorted, segment.incarnation(index), segment.key(index));
+            System.arraycopy(sorted, from, merged, from + i, to - from);
+            merged[to + i] = index;
+            from = to;
+        }
+        System.arraycopy(sorted, from, merged, from + added.size(), sorted.length - from);
+        return merged;
+    }
+
+    /** The number of sorted keys that are below a key. */
+    static int search(Segment segment, int[] sorted, long incarnation, Bytes key) {
+        int low = 0;
+        int high = sorted.length;
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (segment.compare(sorted[middle], incarnation, key) < 0) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
+    }
+}

@@ -1,0 +1,90 @@
+package io.quorate.kv.state;
+
+import io.quorate.api.Bytes;
+import io.quorate.kv.HeldVersion;
+import io.quorate.kv.KvStore;
+import io.quorate.kv.KvView;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.LongPredicate;
+
+/** Gives queries on any thread a view of the store together with the window that fits it. */
+final class Queries {
+
+    /** The positions of the views that the shared window fits. Replaced around each restore. */
+    private static final class Validity {
+        private final LongPredicate positions;
+
+        Validity(LongPredicate positions) {
+            this.positions = positions;
+        }
+    }
+
+    private final KvStore store;
+    private final VersionHistory history;
+    private final Families families;
+    private volatile Validity validity = new Validity(position -> true);
+
+    Queries(KvStore store, VersionHistory history, Families families) {
+        this.store = store;
+        this.history = history;
+        this.families = families;
+    }
+
+    /** The store may switch to another state at any moment. */
+    void restoreBegins() {
+        long present = store.appliedPosition();
+        validity = new Validity(position -> position == present);
+    }
+
+    /** The store has another state, and the window is about to be replaced. */
+    void restored() {
+        validity = new Validity(position -> false);
+    }
+
+    /** Store and window belong together again. */
+    void restoreEnded() {
+        validity = new Validity(position -> true);
+    }
+
+    <T> T read(Function<StateView, T> query) {
+        Validity before = validity;
+        return store.read(view -> query.apply(open(view, before)));
+    }
+
+    private StateView open(KvView view, Validity before) {
+        Window shared = history.window();
+        PackedMeta meta = StateRecords.packedMeta(view);
+        boolean fits =
+                validity == before
+                        && before.positions.test(view.position())
+                        && shared.droppedThrough() <= meta.common().oldest();
+        return fits ? new StateView(view, meta, shared) : StateView.load(view);
+    }
+
+    /** The present value of a key. Needs no view, unless the key or its state is being changed. */
+    Optional<Bytes> get(String family, Bytes key) {
+        Validity before = validity;
+        Long incarnation = families.find(family);
+        if (incarnation != null) {
+            Write newest = history.window().newest(incarnation, key);
+            boolean isStored =
+                    Math.max(incarnation, newest == null ? 0 : newest.version())
+                            <= store.appliedPosition();
+            Optional<Bytes> value =
+                    newest != null && newest.isDeferred() ? newest.value() : store.get(family, key);
+            if (isStored && before.positions.test(store.appliedPosition()) && validity == before) {
+                return value;
+            }
+        }
+        return read(state -> state.present(family).get(key));
+    }
+
+    /** As {@link VersionedStore#hold}. */
+    Optional<HeldVersion> hold(long version, Executor readers) {
+        Validity before = validity;
+        return store.hold()
+                .map(held -> new HeldRanges(held, view -> open(view, before), version, readers));
+    }
+}

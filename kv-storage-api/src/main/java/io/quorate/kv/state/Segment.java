@@ -1,0 +1,188 @@
+package io.quorate.kv.state;
+
+import io.quorate.api.Bytes;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicIntegerArray;
+
+/**
+ * Successive writes in a few arrays, with a hash table of their keys. As objects, the writes would
+ * live just long enough for the garbage collector to copy each several times.
+ *
+ * <p>One thread appends, and any thread reads without a lock: a write never changes, and is
+ * published last, through {@link #slots} and {@link #size}.
+ */
+final class Segment {
+
+    static final int NONE = -1;
+
+    private static final int WRITES_MIN = 16;
+    private static final int WRITES_MAX = 1 << 14;
+    private static final int BYTES_MIN = 256;
+
+    /** With its header, the array fills whole regions of the heap. */
+    private static final int BYTES_MAX = (4 << 20) - 64;
+
+    /** The part of a slot that holds the index of a write, plus 1. The rest is from its hash. */
+    private static final int INDEX_MASK = (1 << 15) - 1;
+
+    /** Unknown to clients, so that they cannot choose keys that collide. Changes no result. */
+    private static final long SEED = ThreadLocalRandom.current().nextLong();
+
+    private static final long ODD_FACTOR = 0x9E37_79B9_7F4A_7C15L;
+
+    private final long[] versions;
+    private final long[] incarnations;
+    private final Write.Kind[] kinds;
+
+    /** The previous write of the same key in this segment, or {@link #NONE}. */
+    private final int[] previous;
+
+    /** For each write, where its key and its image begin in {@link #data}; then the end. */
+    private final int[] offsets;
+
+    private final byte[] data;
+
+    /** The newest write of each key, by linear probing; 0 is free. At most half are used. */
+    private final AtomicIntegerArray slots;
+
+    private final AtomicInteger size = new AtomicInteger();
+    private final KeyOrder order = new KeyOrder(this);
+
+    private Segment(int writes, int bytes) {
+        versions = new long[writes];
+        incarnations = new long[writes];
+        kinds = new Write.Kind[writes];
+        previous = new int[writes];
+        offsets = new int[2 * writes + 1];
+        data = new byte[bytes];
+        slots = new AtomicIntegerArray(Integer.highestOneBit(4 * writes - 1));
+    }
+
+    /** A small segment, with room for a write of this size. */
+    static Segment first(int bytes) {
+        return new Segment(WRITES_MIN, Math.max(bytes, BYTES_MIN));
+    }
+
+    /** A segment for more writes like those in this one, with room for a write of this size. */
+    Segment next(int bytes) {
+        int writes = Math.min(WRITES_MAX, Math.max(WRITES_MIN, 4 * size()));
+        long average = 1 + ((long) offsets[2 * size()] + bytes) / (size() + 1);
+        return new Segment(writes, (int) Math.max(bytes, Math.min(BYTES_MAX, writes * average)));
+    }
+
+    static int hash(long incarnation, Bytes key) {
+        long hash = SEED + incarnation;
+        for (int i = 0; i < key.size(); i++) {
+            hash = (hash + key.get(i)) * ODD_FACTOR;
+            hash ^= hash >>> Integer.SIZE;
+        }
+        return (int) hash;
+    }
+
+    boolean hasRoomFor(int bytes) {
+        return size() < versions.length && bytes <= data.length - offsets[2 * size()];
+    }
+
+    /** Appends a write whose version is not below the last one. */
+    void add(long version, long incarnation, Bytes key, Write.Kind kind, Bytes image) {
+        int index = size();
+        int begin = offsets[2 * index];
+        key.copyTo(data, begin);
+        image.copyTo(data, begin + key.size());
+        offsets[2 * index + 1] = begin + key.size();
+        offsets[2 * index + 2] = begin + key.size() + image.size();
+        versions[index] = version;
+        incarnations[index] = incarnation;
+        kinds[index] = kind;
+        int hash = hash(incarnation, key);
+        int at = hash & (slots.length() - 1);
+        previous[index] = newest(hash, incarnation, key);
+        while (indexIn(slots.get(at)) != previous[index]) {
+            at = (at + 1) & (slots.length() - 1);
+        }
+        slots.setRelease(at, (hash & ~INDEX_MASK) | (index + 1));
+        size.setRelease(index + 1);
+    }
+
+    /** The index of the newest write of a key, or {@link #NONE}. */
+    int newest(int hash, long incarnation, Bytes key) {
+        int mask = slots.length() - 1;
+        for (int at = hash & mask; ; at = (at + 1) & mask) {
+            int slot = slots.get(at);
+            int index = indexIn(slot);
+            if (index == NONE
+                    || (((slot ^ hash) & ~INDEX_MASK) == 0
+                            && compare(index, incarnation, key) == 0)) {
+                return index;
+            }
+        }
+    }
+
+    private static int indexIn(int slot) {
+        return (slot & INDEX_MASK) - 1;
+    }
+
+    /** Compares the key of a write with another: by column family, then by bytes. */
+    int compare(int index, long incarnation, Bytes key) {
+        int byFamily = Long.compare(incarnations[index], incarnation);
+        return byFamily != 0 ? byFamily : key(index).compareTo(key);
+    }
+
+    /** The index of the first write above a version; {@link #size} if there is none. */
+    int firstAbove(long version) {
+        int low = 0;
+        int high = size();
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (versions[middle] > version) {
+                high = middle;
+            } else {
+                low = middle + 1;
+            }
+        }
+        return low;
+    }
+
+    /** The index of the first write of each key, in the order of the keys. Not to be changed. */
+    int[] sortedKeys() {
+        return order.current();
+    }
+
+    int size() {
+        return size.get();
+    }
+
+    /** The version of the last write. A published segment has one. */
+    long lastVersion() {
+        return versions[size() - 1];
+    }
+
+    long version(int index) {
+        return versions[index];
+    }
+
+    long incarnation(int index) {
+        return incarnations[index];
+    }
+
+    Write.Kind kind(int index) {
+        return kinds[index];
+    }
+
+    int previous(int index) {
+        return previous[index];
+    }
+
+    Bytes key(int index) {
+        return part(2 * index);
+    }
+
+    Bytes image(int index) {
+        return part(2 * index + 1);
+    }
+
+    private Bytes part(int number) {
+        return Bytes.wrap(data, offsets[number], offsets[number + 1] - offsets[number]);
+    }
+}

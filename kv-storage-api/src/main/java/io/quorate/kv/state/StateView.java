@@ -1,0 +1,86 @@
+package io.quorate.kv.state;
+
+import io.quorate.api.Bytes;
+import io.quorate.kv.ColumnFamilies;
+import io.quorate.kv.KeyRange;
+import io.quorate.kv.KvError;
+import io.quorate.kv.KvException;
+import io.quorate.kv.KvView;
+import java.util.Collections;
+import java.util.Optional;
+
+/**
+ * The state of one moment, for queries.
+ *
+ * @param meta that of {@code store}
+ * @param window has all writes that the history of {@code store} has, and maybe later ones
+ */
+record StateView(KvView store, PackedMeta meta, Window window) implements StateReader {
+
+    /** A view with a window of its own, which is read from the store. */
+    static StateView load(KvView store) {
+        return new StateView(store, StateRecords.packedMeta(store), Window.load(store));
+    }
+
+    /**
+     * A column family as it was at a version.
+     *
+     * @throws KvException if the version may not be read, or the column family did not exist then
+     */
+    FamilyReader at(String family, long version) {
+        if (version > store.position()) {
+            throw new KvException(new KvError.VersionAhead(version, store.position()));
+        }
+        long oldest = meta.common().oldest();
+        if (version < oldest) {
+            throw new KvException(new KvError.VersionTooOld(version, oldest));
+        }
+        return reader(family, version);
+    }
+
+    /**
+     * A column family with all writes of this view, which may be above the view's position.
+     *
+     * @throws KvException if it does not exist
+     */
+    FamilyReader present(String family) {
+        return meta.hasDeferred()
+                ? reader(family, meta.newestPacked())
+                : new StateView(store, meta, Window.EMPTY).reader(family, Long.MAX_VALUE);
+    }
+
+    private FamilyReader reader(String family, long version) {
+        Optional<Long> created = incarnation(family);
+        if (created.isEmpty() || created.get() > version) {
+            throw new KvException(new KvError.UnknownColumnFamily(family));
+        }
+        return new FamilyReader(this, family, created.get(), version);
+    }
+
+    @Override
+    public Optional<Bytes> get(String family, Bytes key) {
+        if (!exists(family)) {
+            return Optional.empty();
+        }
+        return ColumnFamilies.isHidden(family) ? store.get(family, key) : present(family).get(key);
+    }
+
+    @Override
+    public void forEach(KeyRange range, Changes.Visitor visitor) {
+        String family = range.columnFamily();
+        if (exists(family) && ColumnFamilies.isHidden(family)) {
+            StateRecords.scan(store, range, false, visitor);
+        } else if (exists(family)) {
+            present(family).forEach(range, false, visitor);
+        }
+    }
+
+    private boolean exists(String family) {
+        return Collections.binarySearch(store.columnFamilies(), family) >= 0;
+    }
+
+    @Override
+    public Optional<Long> incarnation(String family) {
+        return StateRecords.incarnation(store, family);
+    }
+}

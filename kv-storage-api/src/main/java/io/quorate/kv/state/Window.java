@@ -1,0 +1,195 @@
+package io.quorate.kv.state;
+
+import io.quorate.api.Bytes;
+import io.quorate.kv.KeyRange;
+import io.quorate.kv.KvView;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The recent writes of clients' keys, in memory. It answers conflict checks, reads and watches.
+ *
+ * <p>Its list of segments never changes, but the last segment grows. So any thread may read it, and
+ * may find writes that the store does not have yet.
+ *
+ * <p>Invariant: it has every write above {@link #droppedThrough}, up to its last one.
+ */
+final class Window {
+
+    static final Window EMPTY = new Window(List.of(), 0);
+
+    /** The oldest first. */
+    private final List<Segment> segments;
+
+    private final long droppedThrough;
+
+    private Window(List<Segment> segments, long droppedThrough) {
+        this.segments = segments;
+        this.droppedThrough = droppedThrough;
+    }
+
+    /** The window of a stored state. */
+    static Window load(KvView view) {
+        PackedMeta meta = StateRecords.packedMeta(view);
+        Window window = new Window(List.of(), meta.common().oldest());
+        if (StateRecords.exist(view)) {
+            HistoryCursor stored = new HistoryCursor(view, meta.common().oldest());
+            while (stored.next()) {
+                window =
+                        window.add(
+                                stored.version(),
+                                stored.record(),
+                                stored.kind(meta),
+                                stored.images());
+            }
+        }
+        return window;
+    }
+
+    /**
+     * Appends the writes of the newest version. The caller goes on with the returned window.
+     *
+     * @param images one for each key; ignored for {@link Write.Kind#UNPACKED}
+     */
+    Window add(long version, HistoryRecord record, Write.Kind kind, List<Bytes> images) {
+        Window window = this;
+        for (int i = 0; i < record.keys().size(); i++) {
+            window =
+                    window.add(
+                            version,
+                            record.keys().get(i),
+                            kind,
+                            kind == Write.Kind.UNPACKED ? Bytes.EMPTY : images.get(i));
+        }
+        return window;
+    }
+
+    private Window add(
+            long version, HistoryRecord.WrittenKey written, Write.Kind kind, Bytes image) {
+        int bytes = written.key().size() + image.size();
+        Segment last = segments.isEmpty() ? null : segments.get(segments.size() - 1);
+        Segment target =
+                last == null
+                        ? Segment.first(bytes)
+                        : last.hasRoomFor(bytes) ? last : last.next(bytes);
+        target.add(version, written.incarnation(), written.key(), kind, image);
+        if (target == last) {
+            return this;
+        }
+        List<Segment> longer = new ArrayList<>(segments);
+        longer.add(target);
+        return new Window(longer, droppedThrough);
+    }
+
+    /**
+     * The window without the segments that end at or below a version. The newest of them stays, for
+     * readers that have just opened a view of the store.
+     */
+    Window dropThrough(long version) {
+        int dropped = 0;
+        while (dropped + 1 < segments.size()
+                && segments.get(dropped + 1).lastVersion() <= version) {
+            dropped++;
+        }
+        return dropped == 0
+                ? this
+                : new Window(
+                        new ArrayList<>(segments.subList(dropped, segments.size())),
+                        segments.get(dropped - 1).lastVersion());
+    }
+
+    long droppedThrough() {
+        return droppedThrough;
+    }
+
+    /** The segments with a write above a version, the oldest first. */
+    List<Segment> segmentsAbove(long version) {
+        int first = segments.size();
+        while (first > 0 && segments.get(first - 1).lastVersion() > version) {
+            first--;
+        }
+        return segments.subList(first, segments.size());
+    }
+
+    /** The newest write of a key; null if there is none. */
+    @Nullable Write newest(long incarnation, Bytes key) {
+        return newestThrough(Long.MAX_VALUE, incarnation, key);
+    }
+
+    /** The newest write of a key up to a version; null if there is none. */
+    @Nullable Write newestThrough(long version, long incarnation, Bytes key) {
+        int hash = Segment.hash(incarnation, key);
+        for (int i = segments.size() - 1; i >= 0; i--) {
+            Segment segment = segments.get(i);
+            int index =
+                    segment.version(0) > version
+                            ? Segment.NONE
+                            : segment.newest(hash, incarnation, key);
+            while (index != Segment.NONE && segment.version(index) > version) {
+                index = segment.previous(index);
+            }
+            if (index != Segment.NONE) {
+                return new Write(segment, index);
+            }
+        }
+        return null;
+    }
+
+    /** The first write of a key within two versions that has a packed before-image, or null. */
+    @Nullable Write firstPacked(long above, long through, long incarnation, Bytes key) {
+        int hash = Segment.hash(incarnation, key);
+        for (Segment segment : through > above ? segmentsAbove(above) : List.<Segment>of()) {
+            int first = Segment.NONE;
+            int index = segment.newest(hash, incarnation, key);
+            for (;
+                    index != Segment.NONE && segment.version(index) > above;
+                    index = segment.previous(index)) {
+                if (segment.version(index) <= through
+                        && segment.kind(index) == Write.Kind.PACKED
+                        && !segment.image(index).isEmpty()) {
+                    first = index;
+                }
+            }
+            if (first != Segment.NONE) {
+                return new Write(segment, first);
+            }
+        }
+        return null;
+    }
+
+    /** All writes of a key, the oldest first. */
+    List<Write> writes(long incarnation, Bytes key) {
+        int hash = Segment.hash(incarnation, key);
+        List<Write> writes = new ArrayList<>();
+        for (int i = segments.size() - 1; i >= 0; i--) {
+            Segment segment = segments.get(i);
+            for (int index = segment.newest(hash, incarnation, key);
+                    index != Segment.NONE;
+                    index = segment.previous(index)) {
+                writes.add(new Write(segment, index));
+            }
+        }
+        Collections.reverse(writes);
+        return writes;
+    }
+
+    /** Visits the writes above a version in their order, while the visitor returns true. */
+    void forEachAbove(long version, Predicate<Write> visitor) {
+        for (Segment segment : segmentsAbove(version)) {
+            int size = segment.size();
+            for (int index = segment.firstAbove(version); index < size; index++) {
+                if (!visitor.test(new Write(segment, index))) {
+                    return;
+                }
+            }
+        }
+    }
+
+    /** The keys in a range that were written above a version, and maybe some older ones. */
+    WindowKeys keys(long above, long incarnation, KeyRange range, boolean reverse) {
+        return new WindowKeys(segmentsAbove(above), incarnation, range, reverse);
+    }
+}

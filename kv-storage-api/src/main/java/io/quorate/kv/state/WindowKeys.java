@@ -1,0 +1,80 @@
+package io.quorate.kv.state;
+
+import io.quorate.api.Bytes;
+import io.quorate.kv.KeyRange;
+import java.util.Comparator;
+import java.util.List;
+import java.util.PriorityQueue;
+import org.jspecify.annotations.Nullable;
+
+/** The keys that some segments have in a range, each once and in order. */
+final class WindowKeys {
+
+    /** The keys of one segment that are left. */
+    private static final class Run {
+        private final Segment segment;
+        private final int[] sorted;
+        private final int step;
+        private int at;
+        private int left;
+        private Bytes key;
+
+        /** Over the sorted keys from {@code low} to below {@code high}, at least one. */
+        Run(Segment segment, int[] sorted, int low, int high, boolean reverse) {
+            this.segment = segment;
+            this.sorted = sorted;
+            this.step = reverse ? -1 : 1;
+            this.at = reverse ? high - 1 : low;
+            this.left = high - low;
+            this.key = segment.key(sorted[at]);
+        }
+
+        boolean advance() {
+            if (--left > 0) {
+                at += step;
+                key = segment.key(sorted[at]);
+            }
+            return left > 0;
+        }
+    }
+
+    private final Comparator<Bytes> order;
+    private final PriorityQueue<Run> runs;
+
+    WindowKeys(List<Segment> segments, long incarnation, KeyRange range, boolean reverse) {
+        order = reverse ? Comparator.reverseOrder() : Comparator.naturalOrder();
+        runs = new PriorityQueue<>((one, other) -> order.compare(one.key, other.key));
+        for (Segment segment : segments) {
+            int[] sorted = segment.sortedKeys();
+            int low = KeyOrder.search(segment, sorted, incarnation, range.begin());
+            int high =
+                    range.end().isPresent()
+                            ? KeyOrder.search(segment, sorted, incarnation, range.end().get())
+                            : KeyOrder.search(segment, sorted, incarnation + 1, Bytes.EMPTY);
+            if (low < high) {
+                runs.add(new Run(segment, sorted, low, high, reverse));
+            }
+        }
+    }
+
+    /** Takes the next key; null if none is left. */
+    @Nullable Bytes next() {
+        Run first = runs.peek();
+        if (first == null) {
+            return null;
+        }
+        Bytes key = first.key;
+        while (!runs.isEmpty() && runs.element().key.equals(key)) {
+            Run run = runs.remove();
+            if (run.advance()) {
+                runs.add(run);
+            }
+        }
+        return key;
+    }
+
+    /** Takes the next key, unless it comes after {@code limit}; null otherwise. */
+    @Nullable Bytes nextThrough(Bytes limit) {
+        return runs.isEmpty() || order.compare(runs.element().key, limit) > 0 ? null : next();
+    }
+}
