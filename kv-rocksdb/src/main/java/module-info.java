@@ -2,12 +2,15 @@
 module io.quorate.kv.rocksdb {
     requires transitive io.quorate.api;
     requires transitive io.quorate.kv;
+    requires jdk.management;
     requires org.slf4j;
     requires rocksdbjni;
     requires static transitive org.jspecify;
 
     exports io.quorate.kv.rocksdb;
 
+    provides io.quorate.api.CheckpointFormat with
+            io.quorate.kv.rocksdb.RocksCheckpointFormat;
     provides io.quorate.kv.KvStoreProvider with
             io.quorate.kv.rocksdb.RocksKvStoreProvider;
 }

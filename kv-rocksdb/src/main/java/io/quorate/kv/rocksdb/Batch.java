@@ -88,18 +88,9 @@ final class Batch {
         bytes[size++] = (byte) rest;
     }
 
-    int size() {
-        return size;
-    }
-
     /** The whole batch as RocksDB reads it. */
     byte[] encode() {
         ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).putInt(COUNT_AT, count);
         return Arrays.copyOf(bytes, size);
-    }
-
-    void clear() {
-        size = HEADER_BYTES;
-        count = 0;
     }
 }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ReadOptions;
+import org.rocksdb.ReadTier;
 import org.rocksdb.RocksIterator;
 
 /**
@@ -45,6 +46,13 @@ record Catalog(long position, Map<String, Long> ids) {
             db.requireWhole(entries);
         }
         return new Catalog(position, ids);
+    }
+
+    /** The position of the table files, without the memtables. */
+    static long flushedPosition(NativeDatabase db) throws IOException {
+        try (ReadOptions reading = new ReadOptions().setReadTier(ReadTier.PERSISTED_TIER)) {
+            return number(db, db.get(db.system(), reading, POSITION_KEY));
+        }
     }
 
     private static void requireKnownFormat(NativeDatabase db) throws IOException {

@@ -6,6 +6,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -56,8 +57,11 @@ final class Generation {
 
     private record Spare(long id, ColumnFamilyHandle handle) {}
 
-    /** Dropped families that a crash may bring back, or that a view still reads. */
-    private final List<Family> dropped = new ArrayList<>();
+    /**
+     * Dropped families that a crash may bring back, or that a view still reads, with the positions
+     * of their changes.
+     */
+    private final Map<Family, Long> dropped = new LinkedHashMap<>();
 
     private boolean closed;
     private boolean retired;
@@ -192,10 +196,7 @@ final class Generation {
         taken.clear();
         families = change.families();
         position = change.position();
-        // During other changes a flush may run, which reads the list.
-        if (!change.dropped().isEmpty()) {
-            dropped.addAll(change.dropped());
-        }
+        change.dropped().forEach(family -> dropped.put(family, position));
         if (logged) {
             removeDropped();
         }
@@ -210,18 +211,41 @@ final class Generation {
             return;
         }
         long covered = position;
+        db.flush(handles());
+        flushed(covered);
+    }
+
+    /** Begins to make all writes durable. Nothing may be written during this call. */
+    void beginFlush() throws IOException {
+        if (durablePosition < position) {
+            db.beginFlush(handles());
+        }
+    }
+
+    private List<ColumnFamilyHandle> handles() {
         List<ColumnFamilyHandle> all = new ArrayList<>();
         all.add(db.system());
         families.values().forEach(family -> all.add(family.handle()));
-        db.flush(all);
+        return all;
+    }
+
+    /** The writes up to a position are durable. No column family may be dropped during this. */
+    void flushed(long covered) {
         durablePosition = Math.max(durablePosition, covered);
         removeDropped();
     }
 
     /** Deletes families that are durably dropped and that no view reads. */
     private void removeDropped() {
-        List<Family> unused = dropped.stream().filter(family -> !isViewed(family)).toList();
-        dropped.removeAll(unused);
+        List<Family> unused =
+                dropped.entrySet().stream()
+                        .filter(
+                                drop ->
+                                        drop.getValue() <= durablePosition
+                                                && !isViewed(drop.getKey()))
+                        .map(Map.Entry::getKey)
+                        .toList();
+        unused.forEach(dropped::remove);
         try {
             db.dropFamilies(unused.stream().map(Family::handle).toList());
         } catch (IOException e) {

@@ -5,20 +5,21 @@ import io.quorate.kv.KvContents;
 import io.quorate.kv.KvStore;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import org.rocksdb.ColumnFamilyHandle;
 
-/** Fills a new database. The data is valid and durable only after {@link #finish}. */
+/**
+ * Fills a new database with whole table files, which need no compaction. The data is valid and
+ * durable only after {@link #finish}.
+ */
 final class Loader implements KvContents.Visitor, AutoCloseable {
 
-    private static final long BATCH_BYTES = 1L << 20;
+    private static final long TABLE_BYTES = 64L << 20;
 
     private final NativeDatabase db;
     private final RocksTuning tuning;
-    private final Batch batch = new Batch();
+    private final TableWriter table;
     private final TreeMap<String, Family> families = new TreeMap<>();
     private @Nullable Family current;
     private boolean finished;
@@ -26,6 +27,7 @@ final class Loader implements KvContents.Visitor, AutoCloseable {
     Loader(Path directory, RocksTuning tuning) throws IOException {
         this.db = NativeDatabase.create(directory, tuning);
         this.tuning = tuning;
+        this.table = new TableWriter(db);
     }
 
     /** Fills the database of a new store. */
@@ -35,6 +37,7 @@ final class Loader implements KvContents.Visitor, AutoCloseable {
 
     @Override
     public void columnFamily(String name) throws IOException {
+        ingest();
         long id = families.size();
         current = new Family(name, id, db.createFamilies(List.of(Family.nativeName(id))).get(0));
         families.put(name, current);
@@ -45,32 +48,27 @@ final class Loader implements KvContents.Visitor, AutoCloseable {
         if (current == null) {
             throw new IOException("an entry without a column family");
         }
-        batch.put(current.number(), key, value);
-        if (batch.size() >= BATCH_BYTES) {
-            write();
+        table.put(key, value);
+        if (table.bytes() >= TABLE_BYTES) {
+            ingest();
         }
     }
 
-    /** As {@link NativeDatabase#endWaits}. */
-    void endWaits() {
-        db.endWaits();
-    }
-
-    private void write() throws IOException {
-        db.writeUnlogged(batch);
-        batch.clear();
+    private void ingest() throws IOException {
+        if (current != null) {
+            table.ingestInto(current);
+        }
     }
 
     /** Makes the data durable as the state at {@code position}. */
     Generation finish(long position) throws IOException {
+        ingest();
+        Batch batch = new Batch();
         Catalog.putFormat(batch);
         Catalog.putPosition(batch, position);
         families.values().forEach(family -> Catalog.putFamily(batch, family));
-        write();
-        List<ColumnFamilyHandle> all = new ArrayList<>();
-        all.add(db.system());
-        families.values().forEach(family -> all.add(family.handle()));
-        db.flush(all);
+        db.writeUnlogged(batch);
+        db.flush(List.of(db.system()));
         finished = true;
         return new Generation(db, tuning.logged(), families, position, families.size());
     }
@@ -78,6 +76,7 @@ final class Loader implements KvContents.Visitor, AutoCloseable {
     /** Closes the database, unless it was finished. */
     @Override
     public void close() {
+        table.close();
         if (!finished) {
             db.close();
         }

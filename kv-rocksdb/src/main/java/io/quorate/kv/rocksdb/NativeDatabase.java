@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.DBOptions;
+import org.rocksdb.IngestExternalFileOptions;
 import org.rocksdb.Options;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
@@ -246,6 +247,64 @@ final class NativeDatabase {
         }
     }
 
+    /** As {@link #flush}, but only switches to new memtables, and does not wait. */
+    void beginFlush(List<ColumnFamilyHandle> all) throws IOException {
+        try {
+            db.flush(options.backgroundFlush(), all);
+        } catch (RocksDBException e) {
+            throw failure("cannot be flushed", e);
+        }
+    }
+
+    /** The number of flushes and compactions that have failed. */
+    long backgroundErrors() throws IOException {
+        try {
+            return db.getLongProperty("rocksdb.background-errors");
+        } catch (RocksDBException e) {
+            throw failure("cannot be read", e);
+        }
+    }
+
+    /** No file is deleted until {@link #releaseFiles} was called as often. */
+    void keepFiles() throws IOException {
+        try {
+            db.disableFileDeletions();
+        } catch (RocksDBException e) {
+            throw failure("cannot keep its files", e);
+        }
+    }
+
+    void releaseFiles() throws IOException {
+        try {
+            db.enableFileDeletions();
+        } catch (RocksDBException e) {
+            throw failure("cannot release its files", e);
+        }
+    }
+
+    RocksDB.LiveFiles liveFiles() throws IOException {
+        try {
+            return db.getLiveFiles(false);
+        } catch (RocksDBException e) {
+            throw failure("cannot list its files", e);
+        }
+    }
+
+    /** Moves a table file into a family that has none of its keys. Durable on return. */
+    void ingest(ColumnFamilyHandle family, Path table) throws IOException {
+        try (IngestExternalFileOptions moving =
+                new IngestExternalFileOptions().setMoveFiles(true)) {
+            db.ingestExternalFile(family, List.of(table.toString()), moving);
+        } catch (RocksDBException e) {
+            throw failure("cannot ingest " + table.getFileName(), e);
+        }
+    }
+
+    /** The options for a table file that this database will ingest. The caller closes them. */
+    Options tableOptions() {
+        return new Options(options.database(), options.family());
+    }
+
     byte @Nullable [] get(ColumnFamilyHandle family, byte[] key) throws IOException {
         try {
             return db.get(family, key);
@@ -287,6 +346,16 @@ final class NativeDatabase {
                                     + db.getLongProperty(
                                             family, "rocksdb.cur-size-all-mem-tables"));
             return sizes.of(this, family, changes, estimate);
+        } catch (RocksDBException e) {
+            throw failure("cannot estimate its size", e);
+        }
+    }
+
+    /** The size of all table files and memtables. */
+    long storedBytes() throws IOException {
+        try {
+            return db.getAggregatedLongProperty("rocksdb.live-sst-files-size")
+                    + db.getAggregatedLongProperty("rocksdb.cur-size-all-mem-tables");
         } catch (RocksDBException e) {
             throw failure("cannot estimate its size", e);
         }

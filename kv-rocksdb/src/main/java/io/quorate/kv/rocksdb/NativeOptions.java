@@ -5,6 +5,7 @@ import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.DBOptions;
+import org.rocksdb.DataBlockIndexType;
 import org.rocksdb.Env;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.IndexType;
@@ -24,8 +25,22 @@ final class NativeOptions implements AutoCloseable {
     private static final long INFO_LOG_FILES = 4;
     private static final int STOP_FILES = 36;
     private static final long STOP_BYTES = 256L << 30;
-    private static final int BLOCK_BYTES = 16 << 10;
+    private static final int BLOCK_BYTES = 4 << 10;
     private static final double BLOOM_BITS_PER_KEY = 10;
+
+    /** The share of a memtable for its Bloom filter, which spares most reads a search in it. */
+    private static final double MEMTABLE_FILTER_SHARE = 0.005;
+
+    /** One takes writes, while a snapshot's flush may queue behind another. */
+    private static final int MEMTABLES_MAX = 3;
+
+    /**
+     * Files are written back in parts of this size, so that no large sync delays those of the log.
+     */
+    private static final long SYNC_BYTES = 1 << 20;
+
+    /** Each checkpoint copies the manifest. */
+    private static final long MANIFEST_BYTES_MAX = 16 << 20;
 
     /**
      * A file with this number of successive deletions is compacted soon, since reads have to pass
@@ -48,6 +63,8 @@ final class NativeOptions implements AutoCloseable {
     private final WriteOptions promptWrite =
             new WriteOptions().setDisableWAL(true).setNoSlowdown(true);
     private final FlushOptions flush = new FlushOptions().setWaitForFlush(true);
+    private final FlushOptions backgroundFlush =
+            new FlushOptions().setWaitForFlush(false).setAllowWriteStall(true);
     private final FlushOptions lastFlush =
             new FlushOptions().setWaitForFlush(true).setAllowWriteStall(true);
 
@@ -64,6 +81,9 @@ final class NativeOptions implements AutoCloseable {
         family =
                 familyOptions()
                         .setWriteBufferSize(tuning.writeBufferBytes())
+                        .setMaxWriteBufferNumber(MEMTABLES_MAX)
+                        .setMemtableWholeKeyFiltering(true)
+                        .setMemtablePrefixBloomSizeRatio(MEMTABLE_FILTER_SHARE)
                         .setCompressionType(tuning.compression())
                         // Writes are stopped, but not slowed down before: a slowed write waits
                         // inside RocksDB, and waits for ever if writes are then stopped.
@@ -75,6 +95,8 @@ final class NativeOptions implements AutoCloseable {
                                 new BlockBasedTableConfig()
                                         .setBlockCache(cache)
                                         .setBlockSize(BLOCK_BYTES)
+                                        .setDataBlockIndexType(
+                                                DataBlockIndexType.kDataBlockBinaryAndHash)
                                         .setFilterPolicy(bloom)
                                         // In parts: the filter of a large file would not fit one
                                         // of the cache's shards, and each read would load it.
@@ -87,6 +109,8 @@ final class NativeOptions implements AutoCloseable {
                         .setDbWriteBufferSize(tuning.writeBufferBytes())
                         .setMaxBackgroundJobs(tuning.backgroundJobs())
                         .setMaxOpenFiles(tuning.openFilesMax())
+                        .setBytesPerSync(SYNC_BYTES)
+                        .setMaxManifestFileSize(MANIFEST_BYTES_MAX)
                         // Without a log a crash takes all data that was not flushed. It must take
                         // the same from all column families, or the position would not fit.
                         .setAtomicFlush(true)
@@ -137,6 +161,10 @@ final class NativeOptions implements AutoCloseable {
         return flush;
     }
 
+    FlushOptions backgroundFlush() {
+        return backgroundFlush;
+    }
+
     /** As {@link #flush}, but does not wait until writes can continue afterwards. */
     FlushOptions lastFlush() {
         return lastFlush;
@@ -145,6 +173,7 @@ final class NativeOptions implements AutoCloseable {
     @Override
     public void close() {
         lastFlush.close();
+        backgroundFlush.close();
         flush.close();
         promptWrite.close();
         durableWrite.close();

@@ -18,7 +18,6 @@ import io.quorate.kv.RangeQuery;
 import io.quorate.kv.RangeResult;
 import io.quorate.kv.StateDigest;
 import io.quorate.kv.StoreSize;
-import io.quorate.kv.state.UnpackedContents;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -73,10 +72,6 @@ final class RocksKvStore implements KvStore {
 
     private volatile long position;
 
-    /** Fills the database of a restore. */
-    private volatile @Nullable Loader loading;
-
-    private volatile boolean closing;
     private volatile boolean closed;
     private @Nullable IOException failure;
 
@@ -233,6 +228,11 @@ final class RocksKvStore implements KvStore {
     }
 
     @Override
+    public boolean defersWrites() {
+        return true;
+    }
+
+    @Override
     public List<String> columnFamilies() {
         return reading(() -> List.copyOf(generation.families().keySet()));
     }
@@ -253,7 +253,7 @@ final class RocksKvStore implements KvStore {
     @Override
     public StateDigest digest() {
         try (View view = holding(writing, () -> viewOfNow(false))) {
-            return KvDigest.of(new UnpackedContents(view));
+            return KvDigest.of(view.portable());
         } catch (IOException e) {
             throw DamagedDatabaseException.unchecked(e);
         }
@@ -266,30 +266,43 @@ final class RocksKvStore implements KvStore {
 
     @Override
     public StateSnapshot snapshot() {
-        return onceThereIsRoom(
-                () ->
-                        writing(
-                                () -> {
-                                    storeSkipped();
-                                    return new RocksSnapshot(viewOfNow(true), this::makeDurable);
-                                }));
+        return onceThereIsRoom(() -> writing(this::snapshotOfNow));
+    }
+
+    private StateSnapshot snapshotOfNow() throws IOException {
+        storeSkipped();
+        Generation present = generation;
+        LiveFiles files =
+                tuning.takesCheckpoint(database().storedBytes()) ? LiveFiles.flush(present) : null;
+        return new RocksSnapshot(
+                viewOfNow(true),
+                files,
+                (covered, isFlushed) -> makeDurable(covered, isFlushed ? present : null));
     }
 
     @Override
     public StateSnapshot view() {
         try {
-            return new RocksSnapshot(holding(writing, () -> viewOfNow(true)), position -> {});
+            return new RocksSnapshot(
+                    holding(writing, () -> viewOfNow(true)), null, (position, isFlushed) -> {});
         } catch (IOException e) {
             throw DamagedDatabaseException.unchecked(e);
         }
     }
 
-    /** Makes sure that no crash takes this store back below {@code snapshotPosition}. */
-    void makeDurable(long snapshotPosition) throws IOException {
+    /**
+     * Makes sure that no crash takes this store back below {@code snapshotPosition}.
+     *
+     * @param flushed a database that is known to be flushed that far, or null
+     */
+    void makeDurable(long snapshotPosition, @Nullable Generation flushed) throws IOException {
         holding(
                 familiesFixed,
                 () -> {
                     requireOpen();
+                    if (flushed == generation) {
+                        generation.flushed(snapshotPosition);
+                    }
                     generation.flushThrough(snapshotPosition);
                     return generation;
                 });
@@ -311,7 +324,10 @@ final class RocksKvStore implements KvStore {
     private Build load(long newPosition, InputStream in) throws IOException {
         try {
             return Build.of(
-                    directory, tuning, newPosition, loader -> fill(loader, newPosition, in));
+                    directory,
+                    tuning,
+                    newPosition,
+                    loader -> KvSnapshotFormat.read(newPosition, in, loader));
         } catch (IOException e) {
             if (directory.isAmbiguous()) {
                 // After a restart the store may use the new database, so nothing must be written to
@@ -320,14 +336,6 @@ final class RocksKvStore implements KvStore {
             }
             throw e;
         }
-    }
-
-    private void fill(Loader loader, long newPosition, InputStream in) throws IOException {
-        loading = loader;
-        if (closing) {
-            loader.endWaits();
-        }
-        KvSnapshotFormat.read(newPosition, in, loader);
     }
 
     private Generation switchTo(Build build) {
@@ -364,7 +372,8 @@ final class RocksKvStore implements KvStore {
 
     @Override
     public void close() {
-        endWaits();
+        // A write that waits for room holds the locks.
+        generation.database().endWaits();
         try {
             holding(
                     writing,
@@ -374,16 +383,6 @@ final class RocksKvStore implements KvStore {
                                     () -> holding(access.writeLock(), this::closeOnce)));
         } catch (IOException e) {
             throw DamagedDatabaseException.unchecked(e);
-        }
-    }
-
-    /** A write that waits for room holds the locks. */
-    private void endWaits() {
-        closing = true;
-        generation.database().endWaits();
-        Loader loader = loading;
-        if (loader != null) {
-            loader.endWaits();
         }
     }
 

@@ -1,6 +1,8 @@
 package io.quorate.kv.rocksdb;
 
 import io.quorate.api.Setting;
+import io.quorate.api.SettingProblem;
+import io.quorate.api.Settings;
 import io.quorate.kv.KvStore;
 import io.quorate.kv.KvStoreContext;
 import io.quorate.kv.KvStoreProvider;
@@ -26,6 +28,11 @@ public final class RocksKvStoreProvider implements KvStoreProvider {
     @Override
     public List<Setting> settings() {
         return RocksTuning.SETTINGS;
+    }
+
+    @Override
+    public List<SettingProblem> problems(Settings settings) {
+        return RocksTuning.problems(settings);
     }
 
     @Override

@@ -1,26 +1,37 @@
 package io.quorate.kv.rocksdb;
 
+import io.quorate.api.Checkpoint;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.StateSnapshot;
 import io.quorate.kv.KvSnapshotFormat;
-import io.quorate.kv.state.UnpackedContents;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/** A snapshot that is written from a view. */
+/** A snapshot that is written from a view, or copied from the files of a flush. */
 final class RocksSnapshot implements StateSnapshot {
 
-    /** Called when the snapshot is written. */
-    interface Ending {
-        void written(long position) throws IOException;
+    /** Makes the store durable up to the snapshot. */
+    interface Durability {
+        /**
+         * @param isFlushed whether the flush that began with the snapshot is known to be done
+         */
+        void ensure(long position, boolean isFlushed) throws IOException;
     }
 
     private final View view;
-    private final Ending ending;
+    private final @Nullable LiveFiles files;
+    private final Durability durability;
 
-    RocksSnapshot(View view, Ending ending) {
+    /**
+     * @param files of the flush that began with the view; null if there is to be no checkpoint
+     */
+    RocksSnapshot(View view, @Nullable LiveFiles files, Durability durability) {
         this.view = view;
-        this.ending = ending;
+        this.files = files;
+        this.durability = durability;
     }
 
     @Override
@@ -30,9 +41,23 @@ final class RocksSnapshot implements StateSnapshot {
 
     @Override
     public void writeTo(OutputStream out) throws IOException {
-        KvSnapshotFormat.write(new UnpackedContents(view), out);
+        KvSnapshotFormat.write(view.portable(), out);
+        ensureDurable(false);
+    }
+
+    @Override
+    public Optional<Checkpoint> checkpoint() throws IOException {
+        if (files == null) {
+            return Optional.empty();
+        }
+        Optional<List<Checkpoint.Part>> parts = view.await(files);
+        ensureDurable(true);
+        return parts.map(all -> new Checkpoint(new RocksCheckpointFormat(), all));
+    }
+
+    private void ensureDurable(boolean isFlushed) throws IOException {
         try {
-            ending.written(view.position());
+            durability.ensure(view.position(), isFlushed);
         } catch (ConsensusException e) {
             throw new IOException("the store was closed while its snapshot was written", e);
         }
@@ -40,6 +65,6 @@ final class RocksSnapshot implements StateSnapshot {
 
     @Override
     public void close() {
-        view.close();
+        view.end();
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.kv.rocksdb;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -55,16 +56,24 @@ final class TableScrub {
     }
 
     private void check(String path) {
-        try (Options options = new Options();
-                SstFileReader reader = new SstFileReader(options)) {
-            reader.open(path);
-            reader.verifyChecksum();
-        } catch (RocksDBException e) {
+        try {
+            verify(Path.of(path));
+        } catch (IOException e) {
             // A compaction may have removed the file meanwhile.
             if (tables.get().containsKey(path)) {
-                throw DamagedDatabaseException.unchecked(
-                        NativeDatabase.failure(Path.of(path), "fails its check", e));
+                throw DamagedDatabaseException.unchecked(e);
             }
+        }
+    }
+
+    /** Checks all blocks of a table file. */
+    static void verify(Path table) throws IOException {
+        try (Options options = new Options();
+                SstFileReader reader = new SstFileReader(options)) {
+            reader.open(table.toString());
+            reader.verifyChecksum();
+        } catch (RocksDBException e) {
+            throw NativeDatabase.failure(table, "fails its check", e);
         }
     }
 }

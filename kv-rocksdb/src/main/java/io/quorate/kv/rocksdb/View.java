@@ -1,14 +1,18 @@
 package io.quorate.kv.rocksdb;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Checkpoint;
 import io.quorate.kv.HeldState;
 import io.quorate.kv.KvContents;
 import io.quorate.kv.KvView;
+import io.quorate.kv.state.UnpackedContents;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.Snapshot;
@@ -28,6 +32,7 @@ final class View implements KvContents, HeldState {
     private final Snapshot snapshot;
 
     private volatile boolean cancelled;
+    private @Nullable LiveFiles kept;
     private boolean closed;
 
     /**
@@ -59,7 +64,7 @@ final class View implements KvContents, HeldState {
         return families.contains(family);
     }
 
-    /** Closes the view because its database closes. */
+    /** Closes the view without waiting for the end of an abortable read. */
     void end() {
         cancelled = abortable;
         close();
@@ -79,6 +84,18 @@ final class View implements KvContents, HeldState {
                 db.requireWhole(entries);
             }
         }
+    }
+
+    /** As {@link LiveFiles#await}, for a flush that began with this view. The view closes them. */
+    synchronized Optional<List<Checkpoint.Part>> await(LiveFiles files) throws IOException {
+        requireUsable();
+        kept = files;
+        return files.await(() -> cancelled);
+    }
+
+    /** The state as snapshots and digests show it, whatever the kind of store. */
+    KvContents portable() {
+        return UnpackedContents.withDeferredWrites(this, this);
     }
 
     @Override
@@ -109,6 +126,9 @@ final class View implements KvContents, HeldState {
     public synchronized void close() {
         if (!closed) {
             closed = true;
+            if (kept != null) {
+                kept.close();
+            }
             db.release(snapshot);
             whenClosed.accept(this);
         }

@@ -1,0 +1,87 @@
+package io.quorate.kv.rocksdb;
+
+import io.quorate.api.CheckpointFormat;
+import io.quorate.kv.KvSnapshotFormat;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Set;
+
+/** Reads the table files and the manifest of a store, which a snapshot has copied. */
+public final class RocksCheckpointFormat implements CheckpointFormat {
+
+    /** Reads a database that is open. */
+    private interface Reader {
+        void read(Generation generation) throws IOException;
+    }
+
+    @Override
+    public String name() {
+        return "rocksdb";
+    }
+
+    @Override
+    public String description() {
+        return "the files of a key-value store in RocksDB";
+    }
+
+    @Override
+    public void verify(long position, Map<String, Path> files, Set<String> copied)
+            throws IOException {
+        read(position, files, generation -> {});
+        for (Map.Entry<String, Path> file : files.entrySet()) {
+            if (copied.contains(file.getKey()) && LiveFiles.isTable(file.getKey())) {
+                TableScrub.verify(file.getValue());
+            }
+        }
+    }
+
+    @Override
+    public void export(long position, Map<String, Path> files, OutputStream out)
+            throws IOException {
+        read(
+                position,
+                files,
+                generation -> {
+                    try (View view = generation.view(position, false)) {
+                        KvSnapshotFormat.write(view.portable(), out);
+                    }
+                });
+    }
+
+    /** RocksDB finds files by their original names, so it opens a directory of symbolic links. */
+    private static void read(long position, Map<String, Path> files, Reader reader)
+            throws IOException {
+        NativeLibrary.load();
+        Path directory =
+                Files.createTempDirectory(
+                        NativeLibrary.temporary(System.getenv()), "quorate-checkpoint-");
+        try {
+            for (Map.Entry<String, Path> file : files.entrySet()) {
+                Files.createSymbolicLink(
+                        directory.resolve(file.getKey()), file.getValue().toAbsolutePath());
+            }
+            read(position, Generation.openReadOnly(directory, RocksTuning.FOR_CHECKPOINTS), reader);
+        } finally {
+            StoreDirectory.deleteTree(directory);
+        }
+    }
+
+    private static void read(long position, Generation generation, Reader reader)
+            throws IOException {
+        try {
+            if (generation.position() != position) {
+                throw new IOException(
+                        "the checkpoint is at position "
+                                + generation.position()
+                                + ", not "
+                                + position);
+            }
+            reader.read(generation);
+        } finally {
+            generation.close();
+        }
+    }
+}

@@ -1,0 +1,31 @@
+package io.quorate.kv.rocksdb;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.api.Settings;
+import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RocksTuningTest {
+
+    @ParameterizedTest
+    @CsvSource({
+        "512, 0B, 32, 16",
+        "2048, 0B, 128, 64",
+        "65536, 0B, 4096, 128",
+        "512, 300MiB, 300, 300"
+    })
+    void cacheAndBufferFollowTheMemoryUnlessTheyAreSet(
+            long memory, String set, long cache, long buffer) {
+        Settings settings =
+                Settings.of(
+                        new RocksKvStoreProvider(),
+                        Map.of("block_cache_bytes", set, "write_buffer_bytes", set));
+
+        RocksTuning tuning = RocksTuning.of(settings, false, memory << 20);
+
+        assertThat(tuning.blockCacheBytes()).isEqualTo(cache << 20);
+        assertThat(tuning.writeBufferBytes()).isEqualTo(buffer << 20);
+    }
+}
