@@ -1,10 +1,6 @@
 package io.quorate.server.admin;
 
-import io.quorate.api.SnapshotInfo;
-import io.quorate.api.SnapshotStore;
 import io.quorate.api.StateSnapshot;
-import io.quorate.runtime.generation.Generation;
-import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.server.disk.SpareRoom;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -13,46 +9,13 @@ import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.StandardOpenOption;
-import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.CompletionException;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
 
 /** The bytes of a state at one position, open for reading. */
 record BackupSource(long position, long size, int crc32c, InputStream bytes)
         implements AutoCloseable {
-
-    /**
-     * Lets the engine take a snapshot, and opens it. Empty if it is older than {@code atLeast}, was
-     * replaced at once, or if the engine has none because it is being changed.
-     */
-    static Optional<BackupSource> snapshot(SwitchableEngine engine, long atLeast)
-            throws IOException {
-        Generation generation = engine.generation().orElseThrow();
-        try {
-            engine.snapshot().toCompletableFuture().join();
-        } catch (CompletionException e) {
-            if (engine.generation().orElseThrow().equals(generation)) {
-                throw e;
-            }
-        }
-        SnapshotStore snapshots = engine.snapshots(generation);
-        SnapshotInfo info = snapshots.current().orElse(null);
-        if (info == null || info.size() == 0 || info.position() < atLeast) {
-            return Optional.empty();
-        }
-        try {
-            return Optional.of(
-                    new BackupSource(
-                            info.position(), info.size(), info.crc32c(), snapshots.open(info)));
-        } catch (IOException e) {
-            if (snapshots.current().filter(info::equals).isPresent()) {
-                throw e;
-            }
-            return Optional.empty();
-        }
-    }
 
     /** Copies a state into a temporary file within {@code room}, since its size is sent first. */
     static BackupSource copy(StateSnapshot state, SpareRoom room) throws IOException {

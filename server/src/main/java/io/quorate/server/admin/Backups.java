@@ -15,7 +15,6 @@ import io.quorate.server.thread.DaemonThreads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
@@ -40,7 +39,6 @@ public final class Backups implements AutoCloseable {
     private static final long LEADER_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private static final long PAUSE_MILLIS = 20;
-    private static final int TRIES_MAX = 5;
 
     private final NodeConfig config;
     private final String version;
@@ -86,7 +84,7 @@ public final class Backups implements AutoCloseable {
     }
 
     private void send(boolean local, BackupCall call) {
-        try (BackupSource source = open(local ? database.statistics().version() : acknowledged())) {
+        try (BackupSource source = open(local)) {
             sendState(source, call);
             LOG.info(
                     "node {} has sent a backup of position {}, {} bytes",
@@ -102,12 +100,13 @@ public final class Backups implements AutoCloseable {
         }
     }
 
-    /** A position that contains every acknowledged write. */
-    private long acknowledged() throws InterruptedException {
+    /** Waits until this node has applied every acknowledged write. */
+    private void awaitAcknowledged() throws InterruptedException {
         long begun = System.nanoTime();
         while (true) {
             try {
-                return database.readVersion(ReadMode.LINEARIZABLE).toCompletableFuture().join();
+                database.readVersion(ReadMode.LINEARIZABLE).toCompletableFuture().join();
+                return;
             } catch (CompletionException e) {
                 if (engine.step() == ChangeStep.NONE || System.nanoTime() - begun > LEADER_NANOS) {
                     throw e;
@@ -117,13 +116,9 @@ public final class Backups implements AutoCloseable {
         }
     }
 
-    private BackupSource open(long atLeast) throws IOException {
-        // A snapshot that was being taken already may be older than this backup has to be.
-        for (int tries = 0; tries < TRIES_MAX; tries++) {
-            Optional<BackupSource> snapshot = BackupSource.snapshot(engine, atLeast);
-            if (snapshot.isPresent()) {
-                return snapshot.get();
-            }
+    private BackupSource open(boolean local) throws IOException, InterruptedException {
+        if (!local) {
+            awaitAcknowledged();
         }
         try (StateSnapshot view = state.get()) {
             if (view.position() == 0) {

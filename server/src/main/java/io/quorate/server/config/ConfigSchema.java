@@ -36,6 +36,7 @@ final class ConfigSchema {
     static final String KEY_BYTES = "kv.key_bytes_max";
     static final String VALUE_BYTES = "kv.value_bytes_max";
     static final String DIGEST_INTERVAL = "kv.digest_interval";
+    static final String ALLOW_DOWNGRADE = "kv.allow_downgrade";
     static final String FAULT_INJECTION = "kv.fault_injection";
     static final String DATA_DIR = "server.data_dir";
     static final String LISTEN = "server.listen";
@@ -136,6 +137,11 @@ final class ConfigSchema {
                                 + " unknown."));
         add(Setting.size(KEY_BYTES, kv.keyBytesMax(), 1, 1 << 20, "The largest key."));
         add(Setting.size(VALUE_BYTES, kv.valueBytesMax(), 0, 8 << 20, "The largest value."));
+        add(
+                Setting.bool(
+                        ALLOW_DOWNGRADE,
+                        false,
+                        "Keeps the state readable for older builds after all members were upgraded, at the cost of a read for each write. One member with it is enough."));
         add(
                 Setting.number(
                         DIGEST_INTERVAL,

@@ -101,4 +101,9 @@ public record NodeConfig(
     public Map<String, String> settingsOf(Part part) {
         return settings.getOrDefault(part, Map.of());
     }
+
+    /** Whether this node keeps the cluster's state in a format that older builds read. */
+    public boolean allowsDowngrade() {
+        return new ConfigSchema().typed(values).bool(ConfigSchema.ALLOW_DOWNGRADE);
+    }
 }

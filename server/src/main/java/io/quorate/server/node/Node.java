@@ -193,6 +193,9 @@ public final class Node implements AutoCloseable {
         context.getBean(Footprint.class);
         context.getBean(HistoryRelease.class).start();
         programs().startTicks();
+        programs()
+                .startUpgrade(
+                        context.getBean(VersionedStore.class), context.getBean(KvDatabase.class));
         if (observer != null) {
             repair.handOverTo(observer::repaired);
             observer.show(

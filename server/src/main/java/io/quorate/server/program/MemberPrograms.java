@@ -78,13 +78,10 @@ final class MemberPrograms {
     /** The versions that any node has and that may still run, the newest first. */
     private TreeSet<ProgramId> versions(String name) {
         TreeSet<ProgramId> versions = new TreeSet<>(Comparator.comparingInt(id -> -id.version()));
-        for (ProgramList list : told.values()) {
-            for (ProgramId id : list.jars().keySet()) {
-                if (id.name().equals(name)) {
-                    versions.add(id);
-                }
-            }
-        }
+        told.values().stream()
+                .flatMap(ProgramList::callable)
+                .filter(id -> id.name().equals(name))
+                .forEach(versions::add);
         ProgramUse last = used.get().get(name);
         if (last != null) {
             versions.add(last.program());
@@ -113,7 +110,7 @@ final class MemberPrograms {
 
     private Set<String> names() {
         return told.values().stream()
-                .flatMap(list -> list.jars().keySet().stream())
+                .flatMap(ProgramList::callable)
                 .map(ProgramId::name)
                 .collect(Collectors.toCollection(TreeSet::new));
     }

@@ -18,6 +18,7 @@ import io.quorate.kv.program.TimeToLive;
 import io.quorate.kv.protocol.KvConnection;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.state.ProgramState;
+import io.quorate.kv.state.VersionedStore;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.kv.v1.StatusRequest;
 import io.quorate.server.clock.Clocks;
@@ -34,6 +35,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -62,6 +65,8 @@ public final class NodePrograms implements AutoCloseable {
     private final ProgramList own;
     private final MemberPrograms members;
     private final Ticker ticker;
+    private volatile @Nullable StateUpgrade upgrade;
+    private volatile BooleanSupplier peersHaveAnswered = () -> true;
     private Optional<String> logged = Optional.empty();
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("programs"));
@@ -81,7 +86,7 @@ public final class NodePrograms implements AutoCloseable {
         this.state = state;
         this.clocks = clocks;
         this.engine = engine;
-        this.own = ProgramList.of(state.available());
+        this.own = ProgramList.of(state.available(), !config.allowsDowngrade());
         this.members = new MemberPrograms(state::used);
         this.ticker = new Ticker(database, state::deadlines, clocks::comparedMillis, this::mayTick);
         members.told(config.self(), own);
@@ -107,6 +112,7 @@ public final class NodePrograms implements AutoCloseable {
                                         kind,
                                         payload));
         ProgramExchange exchange = new ProgramExchange(sender, own, members);
+        peersHaveAnswered = () -> exchange.haveAllAnswered(transport.links());
         transport.listen(group, exchange);
         thread.execute(() -> round(exchange, transport));
     }
@@ -123,6 +129,26 @@ public final class NodePrograms implements AutoCloseable {
     /** Begins to delete expired keys whenever this node leads. */
     public void startTicks() {
         ticker.start();
+    }
+
+    /** Begins to upgrade the state of {@code store} once this node leads and all members can. */
+    public void startUpgrade(VersionedStore store, KvDatabase database) {
+        StateUpgrade created = new StateUpgrade(store, database, this::upgradeCommand);
+        upgrade = created;
+        created.start();
+    }
+
+    /** A member that is down may come back with an older build, so all must be up. */
+    private Optional<KvCommand.Run> upgradeCommand() {
+        Optional<EngineStatus> status = engine.map(ConsensusEngine::status);
+        List<NodeId> ids = memberIds(status);
+        return status.map(EngineStatus::leading).orElse(true)
+                        && members.allHave(VersionedStore.UPGRADE, ids)
+                        && peersHaveAnswered.getAsBoolean()
+                ? Optional.of(
+                        new KvCommand.Run(
+                                VersionedStore.UPGRADE, List.of(), config.kvLimits(), ids))
+                : Optional.empty();
     }
 
     private boolean mayTick() {
@@ -183,16 +209,19 @@ public final class NodePrograms implements AutoCloseable {
 
     /**
      * Checks that a node that is to join has the programs in use. An older build would skip their
-     * calls in the log.
+     * calls in the log. If it answers, it must also be able to read an upgraded state; one that is
+     * started later stops at the upgrade, or at its first digest.
      *
-     * @return completes exceptionally with {@link ProgramMissingException} if it lacks one, or does
-     *     not answer
+     * @return completes exceptionally with {@link ProgramMissingException} if it lacks one, or if
+     *     programs are in use and it does not answer
      */
     public CompletionStage<Void> checkNewcomer(Member member) {
-        if (state.used().isEmpty()) {
+        boolean mustAnswer = !state.used().isEmpty();
+        boolean hasAddress = HostPort.problem(member.clientAddress()).isEmpty();
+        if (!mustAnswer && !(hasAddress && isUpgraded())) {
             return CompletableFuture.completedFuture(null);
         }
-        if (HostPort.problem(member.clientAddress()).isPresent()) {
+        if (!hasAddress) {
             return CompletableFuture.failedStage(unheard(member, "give its --client-address"));
         }
         KvConnection connection =
@@ -202,16 +231,22 @@ public final class NodePrograms implements AutoCloseable {
                 .handleAsync(
                         (status, failure) -> {
                             connection.close();
-                            if (status == null || status.getNode() != member.id().value()) {
+                            if (status != null && status.getNode() == member.id().value()) {
+                                admit(member.id(), ProgramList.of(status));
+                            } else if (mustAnswer) {
                                 throw unheard(
                                         member,
                                         "start it first, as a learner that answers at "
                                                 + member.clientAddress());
                             }
-                            return ProgramList.of(status);
+                            return null;
                         },
-                        thread)
-                .thenAccept(list -> admit(member.id(), list));
+                        thread);
+    }
+
+    private boolean isUpgraded() {
+        StateUpgrade started = upgrade;
+        return started != null && started.isDone();
     }
 
     private static ProgramMissingException unheard(Member member, String cure) {
@@ -223,6 +258,13 @@ public final class NodePrograms implements AutoCloseable {
     }
 
     private void admit(NodeId member, ProgramList list) {
+        if (isUpgraded() && !list.has(VersionedStore.UPGRADE)) {
+            throw new ProgramMissingException(
+                    "node "
+                            + member
+                            + " cannot take the upgraded state of this cluster: start it with this"
+                            + " build, and without kv.allow_downgrade");
+        }
         List<ProgramId> needed = new ArrayList<>(members.inUse());
         needed.add(TimeToLive.ID);
         for (ProgramId program : needed) {
@@ -301,6 +343,7 @@ public final class NodePrograms implements AutoCloseable {
     @Override
     public void close() {
         ticker.close();
+        Optional.ofNullable(upgrade).ifPresent(StateUpgrade::close);
         thread.shutdownNow();
     }
 }

@@ -79,6 +79,21 @@ final class ProgramExchange implements EnvelopeListener {
         return isSettled;
     }
 
+    /**
+     * Whether all peers have answered over their present connections, so with their present builds.
+     */
+    synchronized boolean haveAllAnswered(List<PeerLink> links) {
+        return links.stream()
+                .allMatch(
+                        link -> {
+                            Peer peer = peers.get(link.peer());
+                            return link.connected()
+                                    && peer != null
+                                    && peer.connects == link.connects()
+                                    && peer.answered;
+                        });
+    }
+
     private synchronized boolean owesAnswer(PeerLink link) {
         Peer peer = peers.get(link.peer());
         if (peer == null || peer.connects != link.connects()) {

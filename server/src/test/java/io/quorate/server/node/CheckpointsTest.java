@@ -1,0 +1,225 @@
+package io.quorate.server.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.ReadMode;
+import io.quorate.kv.client.KvAdmin;
+import io.quorate.kv.client.KvClient;
+import io.quorate.kv.client.KvClientConfig;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Nodes whose snapshots are checkpoints of RocksDB, and whose state is upgraded. */
+@Timeout(120)
+class CheckpointsTest {
+
+    private static final int KEYS = 1_500;
+
+    @TempDir Path directory;
+
+    private TestNodes start(int count, String engine, String... sets) throws IOException {
+        List<String> all =
+                new ArrayList<>(
+                        List.of(
+                                "consensus.engine=" + engine,
+                                "consensus.storage=wal",
+                                "kv.store=rocksdb",
+                                "kv.rocksdb.checkpoint_bytes_min=0B",
+                                "kv.digest_interval=500",
+                                "consensus.raft.kept_entries=0",
+                                "consensus.paxos.kept_slots=0",
+                                "server.admin=local",
+                                "storage.wal.scrub_share=1",
+                                "storage.wal.segment_bytes=16MiB"));
+        all.addAll(List.of(sets));
+        return TestNodes.replicated(directory, count, all.toArray(String[]::new));
+    }
+
+    private static KvClientConfig at(TestNodes nodes, int id) {
+        return KvClientConfig.of(List.of(nodes.address(id)));
+    }
+
+    private static Bytes key(int number) {
+        return Bytes.utf8("key " + number);
+    }
+
+    private static void write(TestNodes nodes, String value) {
+        TestNodes.await(() -> nodes.leader() > 0);
+        try (KvClient client = KvClient.create(at(nodes, nodes.leader()))) {
+            IntStream.range(0, KEYS)
+                    .mapToObj(key -> client.put("default", key(key), Bytes.utf8(value)))
+                    .toList()
+                    .forEach(CompletableFuture::join);
+        }
+    }
+
+    /** Whether a put weighs as much as its own value. */
+    private static boolean isUpgraded(TestNodes nodes) {
+        try (KvClient client = KvClient.create(at(nodes, nodes.leader()))) {
+            long before = client.statistics().join().historyBytes();
+            client.put("default", Bytes.utf8("probe " + before), Bytes.wrap(new byte[10_000]))
+                    .join();
+            return client.statistics().join().historyBytes() - before > 10_000;
+        }
+    }
+
+    private void snapshot(TestNodes nodes, int id) throws IOException {
+        try (KvAdmin admin = KvAdmin.create(at(nodes, id))) {
+            admin.snapshotAt(nodes.address(id));
+        }
+        assertThat(files(id, "consensus", "-file-")).isNotEmpty();
+    }
+
+    private List<Path> files(int node, String folder, String part) throws IOException {
+        try (Stream<Path> files =
+                Files.walk(directory.resolve("data/node-" + node).resolve(folder))) {
+            return files.filter(file -> file.toFile().getName().contains(part)).sorted().toList();
+        }
+    }
+
+    private static void damage(Path file) throws IOException {
+        try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "rw")) {
+            int first = open.read();
+            open.seek(0);
+            open.write(~first);
+        }
+    }
+
+    private static void assertHas(TestNodes nodes, int id, String value) {
+        KvClientConfig alone =
+                new KvClientConfig(List.of(nodes.address(id)), Duration.ofSeconds(30), false);
+        TestNodes.await(() -> nodes.leader() > 0);
+        long decided = nodes.node(nodes.leader()).engineStatus().orElseThrow().decided();
+        TestNodes.await(
+                () ->
+                        nodes.node(id).engineStatus().orElseThrow().applied()
+                                >= Math.max(decided, KEYS));
+        try (KvClient client = KvClient.create(alone)) {
+            assertThat(
+                            IntStream.range(0, KEYS)
+                                    .mapToObj(
+                                            key ->
+                                                    client.get(
+                                                            "default",
+                                                            key(key),
+                                                            ReadMode.LINEARIZABLE))
+                                    .toList())
+                    .map(CompletableFuture::join)
+                    .containsOnly(Optional.of(Bytes.utf8(value)));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"raft, rocksdb", "paxos, memory"})
+    void aLaggingNodeWithAnyStoreCatchesUpFromAnExport(String engine, String store)
+            throws IOException {
+        try (TestNodes nodes = start(3, engine)) {
+            write(nodes, "first");
+            TestNodes.await(() -> isUpgraded(nodes));
+            int lagging = nodes.follower();
+            nodes.stop(lagging);
+            write(nodes, "second");
+            snapshot(nodes, nodes.leader());
+            snapshot(nodes, nodes.follower());
+
+            nodes.start(lagging, "kv.store=" + store);
+
+            assertHas(nodes, lagging, "second");
+            assertThat(files(lagging, "consensus", "snapshot-")).hasSize(1);
+        }
+    }
+
+    @Test
+    void aSingleMemberRepairsItsStoreAndItsSnapshotFromEachOther() throws IOException {
+        try (TestNodes nodes = start(1, "raft")) {
+            write(nodes, "first");
+            TestNodes.await(() -> isUpgraded(nodes));
+            write(nodes, "second");
+            snapshot(nodes, 1);
+            Path copy = files(1, "consensus", "-file-").get(0);
+
+            damage(copy);
+            TestNodes.await(() -> !Files.exists(copy));
+            nodes.stop(1);
+            for (Path table : files(1, "kv", ".sst")) {
+                damage(table);
+            }
+            nodes.start(1);
+
+            assertHas(nodes, 1, "second");
+        }
+    }
+
+    @Test
+    void aNodeThatLostItsStoreAndItsSnapshotIsRepairedFromAnExport() throws IOException {
+        try (TestNodes nodes = start(3, "raft")) {
+            write(nodes, "first");
+            for (int id = 1; id <= 3; id++) {
+                assertHas(nodes, id, "first");
+                snapshot(nodes, id);
+            }
+            int damaged = nodes.follower();
+            nodes.stop(damaged);
+            damage(files(damaged, "consensus", "-file-").get(0));
+            for (Path table : files(damaged, "kv", ".sst")) {
+                damage(table);
+            }
+
+            nodes.start(damaged);
+
+            assertHas(nodes, damaged, "first");
+        }
+    }
+
+    @Test
+    void theUpgradeWaitsUntilAllMembersAgree() throws IOException {
+        try (TestNodes nodes = start(3, "raft", "kv.allow_downgrade=true")) {
+            write(nodes, "first");
+            write(nodes, "second");
+            assertThat(isUpgraded(nodes)).isFalse();
+            for (int id = 1; id <= 2; id++) {
+                nodes.stop(id);
+                nodes.start(id, "kv.allow_downgrade=false");
+            }
+            write(nodes, "third");
+            assertThat(isUpgraded(nodes)).as("node 3 objects").isFalse();
+
+            nodes.stop(3);
+            nodes.start(3, "kv.allow_downgrade=false");
+            assertHas(nodes, 3, "third");
+            TestNodes.await(() -> isUpgraded(nodes));
+        }
+    }
+
+    @Test
+    void theUpgradeWaitsForAMemberThatAgreedAndWentDown() throws IOException {
+        try (TestNodes nodes = start(3, "raft")) {
+            try (KvClient client = KvClient.create(at(nodes, nodes.leader()))) {
+                // Succeeds only once the leader has heard all members.
+                client.put("default", Bytes.utf8("expiring"), Bytes.EMPTY, Duration.ofHours(1))
+                        .join();
+            }
+            nodes.stop(nodes.follower());
+            for (int round = 0; round < 5; round++) {
+                write(nodes, "round " + round);
+            }
+
+            assertThat(isUpgraded(nodes)).isFalse();
+        }
+    }
+}
