@@ -68,6 +68,7 @@ final class Calls implements AutoCloseable {
         this.routes = new Routes(config);
         // Fails here, and not at the first call.
         config.security().check();
+        routes.prepare();
         this.timer = Executors.newSingleThreadScheduledExecutor(task -> daemon(task, "timer"));
         this.workers = Executors.newCachedThreadPool(task -> daemon(task, "late"));
     }

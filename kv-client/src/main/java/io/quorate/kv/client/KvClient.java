@@ -71,7 +71,9 @@ public final class KvClient implements AutoCloseable {
     }
 
     /**
-     * Makes a client. Connections are made when they are needed.
+     * Makes a client, and begins to connect to the first endpoint without waiting for it. Further
+     * connections are made when they are needed. The first client of a process loads the protocol's
+     * library here, which takes about a second.
      *
      * @throws io.quorate.api.ConsensusException with {@link io.quorate.api.ConsensusError.Invalid}
      *     if the library of the protocol is missing; the message names the protocols that are there

@@ -49,6 +49,11 @@ final class Routes implements AutoCloseable {
         this.begin = config.followLeader() ? Route.to(first) : Route.through(first);
     }
 
+    /** Prepares the connection of the first call. */
+    void prepare() {
+        node(begin.endpoint()).forCalls(begin.forwarded()).prepare();
+    }
+
     /** The route of a new call. */
     Route first() {
         Route believed = begin;

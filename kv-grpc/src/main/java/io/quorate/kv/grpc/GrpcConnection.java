@@ -242,6 +242,13 @@ final class GrpcConnection implements KvConnection {
         return stream;
     }
 
+    @Override
+    public void prepare() {
+        channel.getState(true);
+        // Loads the classes of all messages.
+        GrpcMethods.of(KvMethod.WRITE);
+    }
+
     /** Left to itself, a channel may wait for minutes. */
     @Override
     public void reconnect() {

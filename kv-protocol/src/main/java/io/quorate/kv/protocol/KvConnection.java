@@ -37,6 +37,11 @@ public interface KvConnection {
      */
     void reconnect();
 
+    /**
+     * Begins to connect and loads what calls need, so the first one is quick. Waits for no node.
+     */
+    default void prepare() {}
+
     /** Closes the connection. Calls under way end. */
     void close();
 
