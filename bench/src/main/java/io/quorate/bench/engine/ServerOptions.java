@@ -19,6 +19,7 @@ import java.util.List;
  * @param nodes nodes of each cluster
  * @param operations what is done; each is measured
  * @param sizes bytes of a value; each is measured
+ * @param keys the keys of the operations
  * @param connections the connections that share the operations; each number is measured
  * @param outstanding operations in flight, for closed loops; each is measured
  * @param rates operations a second, for open loops; each is measured
@@ -37,6 +38,7 @@ public record ServerOptions(
         int nodes,
         List<ServerOperation> operations,
         List<Integer> sizes,
+        Keys keys,
         List<Integer> connections,
         List<Integer> outstanding,
         List<Integer> rates,
@@ -88,6 +90,7 @@ public record ServerOptions(
                 size,
                 operations,
                 sizes,
+                keys,
                 connections,
                 outstanding,
                 rates,

@@ -119,6 +119,7 @@ class RisingLoadTest {
                         3,
                         List.of(ServerOperation.PUT),
                         List.of(16),
+                        Keys.DEFAULT,
                         List.of(1),
                         outstanding,
                         rates,

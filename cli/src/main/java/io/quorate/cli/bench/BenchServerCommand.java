@@ -2,6 +2,7 @@ package io.quorate.cli.bench;
 
 import io.quorate.bench.engine.ClusterBenchmark;
 import io.quorate.bench.engine.EngineReport;
+import io.quorate.bench.engine.Keys;
 import io.quorate.bench.engine.ServerOperation;
 import io.quorate.bench.engine.ServerOptions;
 import io.quorate.cli.command.Endpoints;
@@ -47,6 +48,7 @@ import picocli.CommandLine.Spec;
             "  quorate bench server",
             "  quorate bench server --engines raft,paxos --stores rocksdb,memory --report out.html",
             "  quorate bench server --operations put --sizes 100,10000 --connections 1,50",
+            "  quorate bench server --operations mixed --keys 2000000 --distribution zipfian",
             "  quorate bench server --endpoints db1:50051,db2:50051,db3:50051",
             "  quorate bench server --dir my-cluster --operations put --rates 1000 --within 20"
         })
@@ -67,6 +69,22 @@ final class BenchServerCommand implements Callable<Integer>, Endpoints.AskedByNa
     private List<ServerOperation> operations = List.of(ServerOperation.values());
 
     @Mixin private LoadOptions load = new LoadOptions();
+
+    @Option(
+            names = "--keys",
+            paramLabel = "N",
+            description =
+                    "How many keys there are; each write has a new value (default: 200000, or as"
+                            + " many values as fit into 256 MiB).")
+    private @Nullable Integer keys;
+
+    @Option(
+            names = "--distribution",
+            paramLabel = "NAME",
+            description =
+                    "How keys are chosen: uniform, or zipfian for a few hot ones (default:"
+                            + " uniform).")
+    private Keys.Distribution distribution = Keys.Distribution.UNIFORM;
 
     @Option(
             names = "--connections",
@@ -115,6 +133,7 @@ final class BenchServerCommand implements Callable<Integer>, Endpoints.AskedByNa
                             });
             KvClientConfig config = endpoints.config();
             ServerOptions options = options(config.endpoints(), OUTSTANDING_RISING);
+            describe(options, progress);
             return () -> {
                 try (KvClient client = Endpoints.create(config)) {
                     endpoints.requireSameCluster(client);
@@ -126,11 +145,19 @@ final class BenchServerCommand implements Callable<Integer>, Endpoints.AskedByNa
         ServerOptions options = options(List.of(), OUTSTANDING);
         String protocol = endpoints.protocol();
         KvProtocol.all().named(protocol);
+        describe(options, progress);
         OwnClusters clusters = new OwnClusters(options, protocol, endpoints.timeout());
         return () -> new ClusterBenchmark(options, clusters, progress).run();
     }
 
+    private static void describe(ServerOptions options, Consumer<String> progress) {
+        options.sizes().forEach(size -> progress.accept(options.keys().describe(size)));
+    }
+
     private ServerOptions options(List<String> running, List<Integer> outstandingDefault) {
+        if (keys != null && keys < 1) {
+            throw new UsageException("--keys " + keys + " is less than 1");
+        }
         List<Integer> loops = load.rates().isEmpty() ? outstandingDefault : List.of();
         return new ServerOptions(
                 running,
@@ -140,6 +167,7 @@ final class BenchServerCommand implements Callable<Integer>, Endpoints.AskedByNa
                 own.nodes(),
                 operations,
                 load.sizes(),
+                new Keys(keys == null ? 0 : keys, distribution),
                 connections,
                 outstanding == null ? loops : outstanding,
                 load.rates(),

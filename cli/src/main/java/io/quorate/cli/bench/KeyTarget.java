@@ -2,6 +2,7 @@ package io.quorate.cli.bench;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.ReadMode;
+import io.quorate.bench.engine.Keys;
 import io.quorate.bench.engine.Workload;
 import io.quorate.bench.node.Ending;
 import io.quorate.bench.node.Target;
@@ -26,12 +27,8 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class KeyTarget implements Target, AutoCloseable {
 
-    private static final int KEYS_MAX = 10_000;
-
-    /** Of the values of all keys together, so that a test of large ones does not fill a disk. */
-    private static final int BYTES_MAX = 16 << 20;
-
-    private static final int KEYS_MIN = 16;
+    /** Scatters successive numbers, so that keys are not written in their order. */
+    private static final int ODD_FACTOR = 0x9E37_79B9;
 
     /** When keys get their first values. */
     private static final int BATCH_BYTES = 256 << 10;
@@ -40,6 +37,7 @@ final class KeyTarget implements Target, AutoCloseable {
 
     private final KvClientConfig config;
     private final String columnFamily;
+    private final Keys keys;
     private final List<KvClient> clients = new ArrayList<>();
     private final Set<Integer> filled = new HashSet<>();
     private final AtomicInteger turn = new AtomicInteger();
@@ -52,7 +50,8 @@ final class KeyTarget implements Target, AutoCloseable {
 
     private record Work(Workload workload, List<KvClient> clients) {}
 
-    KeyTarget(KvClientConfig config, String columnFamily) {
+    KeyTarget(KvClientConfig config, String columnFamily, Keys keys) {
+        this.keys = keys;
         this.config = config;
         this.columnFamily = columnFamily;
         new Random(1).nextBytes(noise);
@@ -71,27 +70,23 @@ final class KeyTarget implements Target, AutoCloseable {
     }
 
     private void fill(int size) {
-        int keys = keys(size);
+        int count = keys.countFor(size);
         int together = Math.max(1, Math.min(BATCH_KEYS, BATCH_BYTES / size));
-        for (int from = 0; from < keys; from += together) {
+        for (int from = 0; from < count; from += together) {
             List<Mutation> puts = new ArrayList<>();
-            for (int key = from; key < Math.min(keys, from + together); key++) {
+            for (int key = from; key < Math.min(count, from + together); key++) {
                 puts.add(new Mutation.Put(columnFamily, key(size, key), value(size)));
             }
             clients.get(0).commit(Transaction.blind(puts.toArray(Mutation[]::new))).join();
         }
     }
 
-    private static int keys(int size) {
-        return Math.max(KEYS_MIN, Math.min(KEYS_MAX, BYTES_MAX / size));
-    }
-
     private static Bytes key(int size, int number) {
-        return Bytes.utf8(size + "/" + number);
+        return Bytes.utf8(size + "/" + Integer.toHexString(number * ODD_FACTOR));
     }
 
-    private static Bytes anyKey(int size) {
-        return key(size, ThreadLocalRandom.current().nextInt(keys(size)));
+    private Bytes anyKey(int size) {
+        return key(size, keys.next(size, ThreadLocalRandom.current()));
     }
 
     private Bytes value(int size) {
@@ -115,7 +110,7 @@ final class KeyTarget implements Target, AutoCloseable {
     }
 
     private CompletableFuture<?> transact(KvClient client, int size) {
-        int number = keysInUse.take(keys(size));
+        int number = keysInUse.take(keys.next(size, ThreadLocalRandom.current()));
         Bytes key = key(size, number);
         Bytes value = value(size);
         return client.run(

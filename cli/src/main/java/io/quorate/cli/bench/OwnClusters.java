@@ -54,7 +54,8 @@ record OwnClusters(ServerOptions options, String protocol, Duration timeout)
             KvClientConfig config =
                     new KvClientConfig(
                             servers.processes().addresses(protocol), timeout, true, protocol);
-            return new ServedCluster(servers, new KeyTarget(config, KvStore.DEFAULT_COLUMN_FAMILY));
+            return new ServedCluster(
+                    servers, new KeyTarget(config, KvStore.DEFAULT_COLUMN_FAMILY, options.keys()));
         } catch (RuntimeException | IOException e) {
             servers.close();
             throw e;

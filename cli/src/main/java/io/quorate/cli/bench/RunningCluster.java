@@ -27,7 +27,8 @@ record RunningCluster(
         RunningServers servers = new RunningServers(config, again, progress);
         EngineReport report;
         try (ServedCluster cluster =
-                new ServedCluster(servers, new KeyTarget(config, servers.columnFamily()))) {
+                new ServedCluster(
+                        servers, new KeyTarget(config, servers.columnFamily(), options.keys()))) {
             List<StatusReply> nodes = servers.statuses();
             // Before the load, which makes everything slower.
             double networkMicros = servers.networkMicros();

@@ -25,7 +25,7 @@ class BenchServerCommandTest {
     @TempDir private Path folder;
 
     private static Cli bench(String... options) {
-        List<String> all = new ArrayList<>(List.of("bench", "server"));
+        List<String> all = new ArrayList<>(List.of("bench", "server", "--keys=3000"));
         all.addAll(List.of(options));
         return Cli.run(all.toArray(String[]::new));
     }
@@ -39,6 +39,7 @@ class BenchServerCommandTest {
                         "--stores=memory",
                         "--outstanding=4",
                         "--rates=50",
+                        "--distribution=zipfian",
                         "--seconds=0.2",
                         "--warm-up=0",
                         "--data=" + data,
@@ -52,9 +53,12 @@ class BenchServerCommandTest {
                 .contains("raft/grpc/memory  128 B, 4 outstanding, 50 % reads")
                 .contains("raft/grpc/memory  128 B, 4 outstanding, transactions")
                 .contains("raft/grpc/memory  128 B, 50/s");
-        assertThat(bench.err()).contains("round 1 of 1: raft/grpc/memory in processes ");
+        assertThat(bench.err())
+                .contains("round 1 of 1: raft/grpc/memory in processes ")
+                .contains("new values of 128 B for 3000 keys, zipfian");
         assertThat(Files.readString(folder.resolve("out.json")))
                 .contains("\"transactions\": true")
+                .contains("\"count\": 3000")
                 .contains("\"p99Micros\":");
         assertThat(folder.resolve("out.html")).isNotEmptyFile();
         assertThat(data).isEmptyDirectory();

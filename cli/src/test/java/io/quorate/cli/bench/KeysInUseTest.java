@@ -16,6 +16,6 @@ class KeysInUseTest {
             assertThat(taken.add(keys.take(16))).isTrue();
         }
         taken.forEach(keys::giveBack);
-        assertThat(keys.take(16)).isLessThan(16);
+        assertThat(keys.take(16)).isEqualTo(16);
     }
 }
