@@ -12,7 +12,11 @@ final class SnapshotSchedule {
 
     private static final long LOG_BYTES_MIN = 64 << 20;
     private static final long LARGE_LOG_BYTES = 512 << 20;
-    private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /**
+     * After a shorter one, the next client is likely to arrive just as all nodes take snapshots.
+     */
+    private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private long countedFrom;
     private long logBytes;

@@ -23,12 +23,23 @@ class SnapshotScheduleTest {
     }
 
     @Test
+    void fourTimesTheLastSnapshotCountUpTo512Mib() {
+        schedule.logIs(400 * MIB);
+        assertThat(schedule.isDue(99 * MIB)).isTrue();
+        assertThat(schedule.isDue(100 * MIB)).isFalse();
+
+        schedule.logIs(513 * MIB);
+        assertThat(schedule.isDue(512 * MIB)).isTrue();
+        assertThat(schedule.isDue(513 * MIB)).isFalse();
+    }
+
+    @Test
     void aQuarterIsEnoughWhileWritesPause() {
         schedule.logIs(17 * MIB);
         schedule.onTick(5 * SECOND);
-        schedule.onTick(6 * SECOND - 1);
+        schedule.onTick(15 * SECOND - 1);
         assertThat(schedule.isDue(0)).isFalse();
-        schedule.onTick(6 * SECOND);
+        schedule.onTick(15 * SECOND);
         schedule.logIs(17 * MIB);
         assertThat(schedule.isDue(0)).isTrue();
         assertThat(schedule.isDue(68 * MIB)).isFalse();
