@@ -45,7 +45,7 @@ final class ServerProcess {
         String serving = System.getProperty(SERVING, "");
         return serving.isEmpty()
                 ? new String[] {"-Xms64m", "-Xmx512m"}
-                : ("-XX:-UseParallelGC " + serving).split(" ");
+                : ("-XX:-UseParallelGC " + serving).split(" +");
     }
 
     long pid() {
