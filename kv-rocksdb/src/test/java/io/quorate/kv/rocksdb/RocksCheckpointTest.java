@@ -109,29 +109,40 @@ class RocksCheckpointTest {
     }
 
     @Test
-    void aCrashAfterItKeepsItsPositionAndAFamilyThatWasDroppedLater() throws IOException {
+    void aCrashAfterItKeepsItsPosition() throws IOException {
         try (RocksKvStore store = open()) {
-            Stores.apply(store, Stores.create("other"), Stores.put("other", "k", "v"));
-            try (StateSnapshot first = store.snapshot()) {
-                assertThat(first.checkpoint()).isPresent();
-            }
             Stores.apply(store, Stores.put(MAIN, "k", "v"));
-            try (StateSnapshot second = store.snapshot()) {
-                Stores.apply(store, Stores.drop("other"));
-                assertThat(second.checkpoint()).isPresent();
+            try (StateSnapshot snapshot = store.snapshot()) {
+                assertThat(snapshot.checkpoint()).isPresent();
             }
 
-            try (KvStore back =
-                    Stores.open(
-                            Stores.crashed(
-                                    store,
-                                    directory.resolve("store"),
-                                    directory.resolve("crashed")),
-                            false)) {
-                assertThat(back.appliedPosition()).isEqualTo(3);
+            try (KvStore back = afterCrash(store)) {
+                assertThat(back.appliedPosition()).isEqualTo(1);
+            }
+        }
+    }
+
+    @Test
+    void itKeepsAFamilyWhoseDropIsNotDurableYet() throws IOException {
+        try (RocksKvStore store = open()) {
+            Stores.apply(store, Stores.put(MAIN, "k", "v"));
+            try (StateSnapshot snapshot = store.snapshot()) {
+                Stores.apply(store, Stores.create("other"), Stores.put("other", "k", "v"));
+                Stores.written(store);
+                Stores.apply(store, Stores.drop("other"));
+                snapshot.checkpoint();
+            }
+
+            try (KvStore back = afterCrash(store)) {
                 assertThat(Stores.get(back, "other", "k")).contains("v");
             }
         }
+    }
+
+    private KvStore afterCrash(RocksKvStore store) {
+        return Stores.open(
+                Stores.crashed(store, directory.resolve("store"), directory.resolve("crashed")),
+                false);
     }
 
     @Test

@@ -44,9 +44,7 @@ record StateView(KvView store, PackedMeta meta, Window window) implements StateR
      * @throws KvException if it does not exist
      */
     FamilyReader present(String family) {
-        return meta.hasDeferred()
-                ? reader(family, meta.newestPacked())
-                : new StateView(store, meta, Window.EMPTY).reader(family, Long.MAX_VALUE);
+        return reader(family, meta.hasDeferred() ? meta.newestPacked() : Long.MAX_VALUE);
     }
 
     private FamilyReader reader(String family, long version) {
