@@ -659,6 +659,7 @@
               <ignoredUnusedDeclaredDependencies>
                 <dependency>org.junit.jupiter:junit-jupiter</dependency>
                 <dependency>net.jqwik:jqwik</dependency>
+                <dependency>io.quorate:kv-client</dependency>
                 <dependency>org.assertj:assertj-core</dependency>
               </ignoredUnusedDeclaredDependencies>
               <!-- They come with the test kit, which the simulation command needs. -->

@@ -28,6 +28,11 @@
       <artifactId>kv-protocol</artifactId>
     </dependency>
     <dependency>
+      <!-- Not used here: an application that depends on this module gets the client with it. -->
+      <groupId>io.quorate</groupId>
+      <artifactId>kv-client</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>

@@ -1,5 +1,6 @@
 /** Carries the calls between clients and nodes of the key-value server over gRPC. */
 module io.quorate.kv.grpc {
+    requires transitive io.quorate.kv.client;
     requires transitive io.quorate.kv.protocol;
     requires io.grpc;
     requires io.grpc.netty;

@@ -1,5 +1,6 @@
 /** Carries the calls between clients and nodes of the key-value server over framed Thrift. */
 module io.quorate.kv.thrift {
+    requires transitive io.quorate.kv.client;
     requires transitive io.quorate.kv.protocol;
     requires io.netty.buffer;
     requires io.netty.codec;

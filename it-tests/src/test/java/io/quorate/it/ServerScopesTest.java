@@ -73,6 +73,13 @@ class ServerScopesTest {
     }
 
     @Test
+    void clientProtocolsBringTheClientAtCompileTime() throws IOException {
+        for (String protocol : List.of("kv-grpc", "kv-thrift")) {
+            assertThat(dependencies(protocol)).contains(new Dependency("kv-client", "compile"));
+        }
+    }
+
+    @Test
     void embeddedNodeBringsNothingOfTheCommand() throws IOException {
         assertThat(broughtBy("server"))
                 .contains("consensus-raft", "transport-grpc", "kv-grpc", "kv-rocksdb")
