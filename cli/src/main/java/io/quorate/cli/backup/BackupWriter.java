@@ -3,6 +3,7 @@ package io.quorate.cli.backup;
 import com.google.protobuf.ByteString;
 import io.quorate.admin.v1.BackupHeader;
 import io.quorate.admin.v1.BackupPart;
+import io.quorate.api.support.DurableFiles;
 import io.quorate.cli.tls.OwnerFiles;
 import io.quorate.kv.client.KvAdmin;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -136,7 +138,7 @@ public final class BackupWriter implements KvAdmin.BackupReceiver, AutoCloseable
         }
         channel.close();
         Files.move(part, file);
-        DurableNames.sync(file.getParent());
+        DurableFiles.syncDirectory(Objects.requireNonNull(file.toAbsolutePath().getParent()));
         return known;
     }
 

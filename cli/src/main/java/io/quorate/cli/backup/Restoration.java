@@ -11,6 +11,7 @@ import io.quorate.api.SnapshotStore;
 import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
 import io.quorate.api.StorageProvider;
+import io.quorate.api.support.DurableFiles;
 import io.quorate.cli.local.Folders;
 import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.NodeConfig;
@@ -27,6 +28,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
@@ -244,8 +246,8 @@ public final class Restoration {
             throw notEmpty(target);
         }
         Files.move(made.resolve(NodeConfig.CONSENSUS_FOLDER), place);
-        DurableNames.sync(target);
-        DurableNames.sync(target.getParent());
+        DurableFiles.syncDirectory(target);
+        DurableFiles.syncDirectory(Objects.requireNonNull(target.toAbsolutePath().getParent()));
     }
 
     private static IllegalStateException notEmpty(Path target) {

@@ -6,6 +6,7 @@ import io.quorate.api.ConsensusException;
 import io.quorate.api.LogFormat;
 import io.quorate.api.SnapshotStore;
 import io.quorate.api.StorageContext;
+import io.quorate.api.support.DirectoryLock;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +53,7 @@ public final class DamagedStorage implements Holdings, AutoCloseable {
     public static DamagedStorage open(StorageContext context, LogFormats formats)
             throws IOException {
         FileDisk disk = FileDisk.in(context.directory());
-        DirectoryLock lock = DirectoryLock.of(disk.directory());
+        DirectoryLock lock = DirectoryLock.acquire(disk.directory());
         try {
             DamagedStorage storage = open(disk, context, formats);
             storage.lock = lock;

@@ -1,14 +1,12 @@
 package io.quorate.runtime.storage;
 
+import io.quorate.api.support.DurableFiles;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,36 +30,8 @@ public final class FileDisk implements Disk {
      */
     public static FileDisk in(Path directory) throws IOException {
         Path absolute = directory.toAbsolutePath().normalize();
-        makeDurably(absolute);
+        DurableFiles.createDirectories(absolute);
         return new FileDisk(absolute.toRealPath());
-    }
-
-    private static void makeDurably(Path directory) throws IOException {
-        Path parent = directory.getParent();
-        if (parent == null || Files.isDirectory(directory)) {
-            return;
-        }
-        makeDurably(parent);
-        try {
-            Files.createDirectory(directory);
-        } catch (FileAlreadyExistsException e) {
-            // Another node of this machine may have created it in the meantime.
-            if (!Files.isDirectory(directory)) {
-                throw e;
-            }
-        }
-        syncNames(parent);
-    }
-
-    private static void syncNames(Path directory) throws IOException {
-        boolean interrupted = Thread.interrupted();
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
-        }
     }
 
     Path directory() {
@@ -112,7 +82,7 @@ public final class FileDisk implements Disk {
 
     @Override
     public void sync() throws IOException {
-        syncNames(directory);
+        DurableFiles.syncDirectory(directory);
     }
 
     @Override

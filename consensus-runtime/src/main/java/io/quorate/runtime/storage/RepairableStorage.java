@@ -7,6 +7,7 @@ import io.quorate.api.LogFormat;
 import io.quorate.api.SnapshotStore;
 import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
+import io.quorate.api.support.DirectoryLock;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -42,13 +43,11 @@ public final class RepairableStorage implements Holdings {
             StorageContext context, LogFormats formats, Consumer<String> repaired) {
         try {
             FileDisk files = FileDisk.in(context.directory());
-            DirectoryLock lock = DirectoryLock.of(files.directory());
+            DirectoryLock lock = DirectoryLock.acquire(files.directory());
             Disk disk = new RereadingDisk(files);
             RedundantFiles redundancy = new RedundantFiles(disk, formats, repaired);
             return new RepairableStorage(
-                    disk,
-                    WalStorageProvider.open(disk, context, redundancy, lock::close),
-                    redundancy);
+                    disk, WalStorageProvider.open(disk, context, redundancy, lock), redundancy);
         } catch (IOException e) {
             throw WalStorageProvider.failed(context, "cannot be opened", e);
         }

@@ -7,6 +7,7 @@ import io.quorate.api.StorageReport;
 import io.quorate.api.StorageReport.FileReport;
 import io.quorate.api.StorageReport.GroupReport;
 import io.quorate.api.StorageReport.RecordVisitor;
+import io.quorate.api.support.DirectoryLock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

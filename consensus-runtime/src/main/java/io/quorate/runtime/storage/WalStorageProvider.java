@@ -8,6 +8,7 @@ import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
 import io.quorate.api.StorageProvider;
 import io.quorate.api.StorageReport;
+import io.quorate.api.support.DirectoryLock;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -76,8 +77,8 @@ public final class WalStorageProvider implements StorageProvider {
     public Storage open(StorageContext context) {
         try {
             FileDisk disk = FileDisk.in(context.directory());
-            DirectoryLock lock = DirectoryLock.of(disk.directory());
-            return open(disk, context, Redundancy.NONE, lock::close);
+            DirectoryLock lock = DirectoryLock.acquire(disk.directory());
+            return open(disk, context, Redundancy.NONE, lock);
         } catch (IOException e) {
             throw failed(context, "cannot be opened", e);
         }
@@ -112,7 +113,7 @@ public final class WalStorageProvider implements StorageProvider {
         }
         try {
             FileDisk disk = FileDisk.in(context.directory());
-            DirectoryLock lock = DirectoryLock.of(disk.directory());
+            DirectoryLock lock = DirectoryLock.acquire(disk.directory());
             try {
                 WalFiles.destroy(disk);
             } finally {

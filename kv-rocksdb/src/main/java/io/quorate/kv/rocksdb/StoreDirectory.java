@@ -1,13 +1,13 @@
 package io.quorate.kv.rocksdb;
 
-import java.io.File;
+import io.quorate.api.support.DirectoryLock;
+import io.quorate.api.support.DurableFiles;
+import java.io.Closeable;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,19 +35,19 @@ final class StoreDirectory implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StoreDirectory.class);
 
     private final Path directory;
-    private final Runnable unlock;
+    private final Closeable lock;
     private long highest;
     private boolean ambiguous;
 
-    private StoreDirectory(Path directory, Runnable unlock) {
+    private StoreDirectory(Path directory, Closeable lock) {
         this.directory = directory;
-        this.unlock = unlock;
+        this.lock = lock;
     }
 
     /** Reserves the directory for this process, and creates it if it is absent. */
     static StoreDirectory open(Path directory) throws IOException {
-        create(directory.toAbsolutePath());
-        return new StoreDirectory(directory, DirectoryLock.take(directory)::close);
+        DurableFiles.createDirectories(directory);
+        return new StoreDirectory(directory, DirectoryLock.acquire(directory));
     }
 
     /** The directory without a lock, so another process could use it. */
@@ -63,23 +63,6 @@ final class StoreDirectory implements AutoCloseable {
         NavigableSet<Long> databases = numbers(DATABASE);
         databases.removeAll(numbers(BUILDING));
         return databases.isEmpty() ? OptionalLong.empty() : OptionalLong.of(databases.last());
-    }
-
-    /** Creates a directory with its parents, so that they survive a crash. */
-    private static void create(Path path) throws IOException {
-        if (Files.isDirectory(path)) {
-            return;
-        }
-        if (Files.exists(path)) {
-            throw new IOException(path + " is not a directory");
-        }
-        Path parent = path.getParent();
-        if (parent == null) {
-            throw new IOException(path + " does not exist");
-        }
-        create(parent);
-        Files.createDirectories(path);
-        sync(parent);
     }
 
     /**
@@ -176,16 +159,7 @@ final class StoreDirectory implements AutoCloseable {
     }
 
     private void sync() throws IOException {
-        sync(directory);
-    }
-
-    private static void sync(Path directory) throws IOException {
-        // Windows cannot open directories, and does not need to sync them.
-        if (File.separatorChar == '/') {
-            try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-                channel.force(true);
-            }
-        }
+        DurableFiles.syncDirectory(directory);
     }
 
     static void deleteTree(Path root) throws IOException {
@@ -225,6 +199,10 @@ final class StoreDirectory implements AutoCloseable {
     /** Releases the directory. */
     @Override
     public void close() {
-        unlock.run();
+        try {
+            lock.close();
+        } catch (IOException e) {
+            LOG.warn("cannot release the lock of {}", directory, e);
+        }
     }
 }

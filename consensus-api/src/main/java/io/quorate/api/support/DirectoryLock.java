@@ -1,5 +1,6 @@
-package io.quorate.runtime.storage;
+package io.quorate.api.support;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -10,12 +11,13 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * A lock that one storage at a time has on a directory, in this process and among all processes of
- * the machine. The operating system releases it when the process ends.
+ * An exclusive lock on a directory, in this process and among all processes of the machine. The
+ * operating system releases it when the process ends.
  */
-final class DirectoryLock implements AutoCloseable {
+public final class DirectoryLock implements Closeable {
 
-    static final String NAME = "LOCK";
+    /** The name of the lock file in the directory. */
+    public static final String NAME = "LOCK";
 
     /**
      * The directories in use by this process. Checked before the file is opened: closing any
@@ -35,10 +37,11 @@ final class DirectoryLock implements AutoCloseable {
     /**
      * Takes the lock, or fails at once.
      *
-     * @param directory an existing one, by its real path
+     * @param path an existing directory
      * @throws IOException if it is in use
      */
-    static DirectoryLock of(Path directory) throws IOException {
+    public static DirectoryLock acquire(Path path) throws IOException {
+        Path directory = path.toRealPath();
         synchronized (IN_USE) {
             if (!IN_USE.add(directory)) {
                 throw new IOException(directory + " is in use by this process already");
@@ -70,8 +73,8 @@ final class DirectoryLock implements AutoCloseable {
         }
     }
 
-    /** Whether a storage has the lock, as far as this can be found out without any change. */
-    static boolean isTaken(Path directory) throws IOException {
+    /** Whether the directory, given by its real path, is locked. Changes no file. */
+    public static boolean isTaken(Path directory) throws IOException {
         synchronized (IN_USE) {
             if (IN_USE.contains(directory)) {
                 return true;

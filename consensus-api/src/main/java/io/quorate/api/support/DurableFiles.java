@@ -1,0 +1,98 @@
+package io.quorate.api.support;
+
+import java.io.File;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.Objects;
+
+/**
+ * File operations that survive a power failure. Each is durable when it returns. If one throws, its
+ * effect may or may not be on disk, and the caller must not retry the sync.
+ */
+public final class DurableFiles {
+    private DurableFiles() {}
+
+    /**
+     * Creates a directory and its parents, unless it exists. It may be a link to a directory.
+     *
+     * @throws IOException if it cannot be created, or another kind of file has its name
+     */
+    public static void createDirectories(Path directory) throws IOException {
+        Path absolute = directory.toAbsolutePath();
+        Path parent = absolute.getParent();
+        if (parent == null || Files.isDirectory(absolute)) {
+            return;
+        }
+        createDirectories(parent);
+        try {
+            Files.createDirectory(absolute);
+        } catch (FileAlreadyExistsException e) {
+            // Another process may have created it in the meantime.
+            if (!Files.isDirectory(absolute)) {
+                throw new FileAlreadyExistsException(
+                        absolute.toString(), null, "is not a directory");
+            }
+        }
+        syncDirectory(parent);
+    }
+
+    /** Creates or replaces a small text file, in UTF-8. A crash leaves the old or the new text. */
+    public static void write(Path file, String text) throws IOException {
+        Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
+        try (FileOutputStream out = new FileOutputStream(temporary.toFile())) {
+            out.write(text.getBytes(StandardCharsets.UTF_8));
+            out.getFD().sync();
+        } catch (IOException e) {
+            Files.deleteIfExists(temporary);
+            throw e;
+        }
+        move(temporary, file);
+    }
+
+    /**
+     * Renames a file or directory atomically, replacing a file at the target. The caller has synced
+     * the content.
+     */
+    public static void move(Path from, Path to) throws IOException {
+        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+        syncDirectory(parentOf(to));
+        if (!parentOf(from).equals(parentOf(to))) {
+            syncDirectory(parentOf(from));
+        }
+    }
+
+    /** Deletes a file or an empty directory, if it exists. */
+    public static void delete(Path file) throws IOException {
+        if (Files.deleteIfExists(file)) {
+            syncDirectory(parentOf(file));
+        }
+    }
+
+    /** Makes the creations, renames and deletions in a directory durable. */
+    public static void syncDirectory(Path directory) throws IOException {
+        // Windows cannot open directories, and does not need to sync them.
+        if (File.separatorChar != '/') {
+            return;
+        }
+        // A pending interrupt would close the channel, which looks like a failed sync.
+        boolean interrupted = Thread.interrupted();
+        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+            channel.force(true);
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    private static Path parentOf(Path file) {
+        return Objects.requireNonNull(file.toAbsolutePath().getParent(), "the root has no parent");
+    }
+}
