@@ -80,6 +80,10 @@
       <groupId>com.google.code.gson</groupId>
       <artifactId>gson</artifactId>
     </dependency>
+    <dependency>
+      <groupId>com.google.guava</groupId>
+      <artifactId>guava</artifactId>
+    </dependency>
     <!-- Parts that a config may name, beside those of the server. -->
     <dependency>
       <groupId>io.quorate</groupId>

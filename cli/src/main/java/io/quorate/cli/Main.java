@@ -1,6 +1,5 @@
 package io.quorate.cli;
 
-import io.quorate.cli.bench.BenchCommand;
 import io.quorate.cli.cluster.ClusterCommandGroup;
 import io.quorate.cli.cluster.StatusCommand;
 import io.quorate.cli.command.CommandRunner;
@@ -61,7 +60,6 @@ public final class Main implements Runnable, Subcommands.Group {
                 .with("config", ConfigCommand.class)
                 .with("token", TokenCommand.class)
                 .with("wal", WalCommand.class)
-                .with("bench", BenchCommand.class)
                 .with("completion", CompletionCommand.class)
                 .with("manual", ManualCommand.class)
                 .with("help", HelpCommand.class)
