@@ -1,0 +1,30 @@
+package io.quorate.api;
+
+/**
+ * The group numbers that Quorate's own messages use on a {@link Transport}. A node drops the
+ * messages of a group for which it has no listener, so a new protocol can start with a new number.
+ *
+ * <p>The numbers of the key-value server are reserved only on a transport that the server uses.
+ */
+public final class ReservedGroups {
+
+    /** The replicated state of the key-value server. */
+    public static final int SERVER_STATE = 0;
+
+    /** Client addresses, exchanged with servers that do not send {@link #NODE_INFO}. */
+    public static final int LEGACY_ADDRESSES = 1;
+
+    /** Clock readings, exchanged with servers that do not send {@link #NODE_INFO}. */
+    public static final int LEGACY_CLOCKS = 2;
+
+    /** Lists of programs, exchanged with servers that do not send {@link #NODE_INFO}. */
+    public static final int LEGACY_PROGRAMS = 8;
+
+    /** The periodic message in which a server describes itself to its peers. */
+    public static final int NODE_INFO = 9;
+
+    /** The repair of group {@code n} uses this number plus {@code n}, on every transport. */
+    public static final int REPAIR_BASE = 1 << 16;
+
+    private ReservedGroups() {}
+}
