@@ -23,8 +23,8 @@ public final class ReservedGroups {
     /** The periodic message in which a server describes itself to its peers. */
     public static final int NODE_INFO = 9;
 
-    /** The repair of group {@code n} uses this number plus {@code n}, on every transport. */
-    public static final int REPAIR_BASE = 1 << 16;
+    /** The repair of damaged files. Reserved on every transport, as are all higher numbers. */
+    public static final int REPAIR = 1 << 16;
 
     private ReservedGroups() {}
 }
