@@ -12,7 +12,7 @@
 
   <artifactId>cli</artifactId>
   <name>Quorate command</name>
-  <description>The quorate command: runs, queries, changes and measures clusters.</description>
+  <description>The quorate command: runs, queries and changes clusters.</description>
 
   <properties>
     <!-- Most of its tests wait for nodes. -->
@@ -39,10 +39,6 @@
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>process</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.quorate</groupId>
-      <artifactId>bench</artifactId>
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
@@ -151,6 +147,21 @@
         <configuration>
           <outputDirectory>${project.build.directory}/quorate/lib</outputDirectory>
         </configuration>
+        <executions>
+          <execution>
+            <!-- The test class Cli, for the tests of modules that add commands. -->
+            <id>tests</id>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+              <includes>
+                <include>io/quorate/cli/Cli.class</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

@@ -24,6 +24,10 @@
       <groupId>io.quorate</groupId>
       <artifactId>cli</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>bench</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

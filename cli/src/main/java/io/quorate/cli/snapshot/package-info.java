@@ -1,3 +1,0 @@
-/** Measures the cost of a snapshot of a large state for concurrent writes. */
-@org.jspecify.annotations.NullMarked
-package io.quorate.cli.snapshot;
