@@ -12,14 +12,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class CallHeaders {
 
-    static final String AUTHORIZATION_NAME = "authorization";
-    static final String FORWARDED_NAME = "quorate-forwarded";
-    static final String BEARER = "Bearer ";
+    private static final String BEARER = "Bearer ";
 
     private static final Metadata.Key<String> AUTHORIZATION =
-            Metadata.Key.of(AUTHORIZATION_NAME, Metadata.ASCII_STRING_MARSHALLER);
+            Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
     private static final Metadata.Key<String> FORWARDED =
-            Metadata.Key.of(FORWARDED_NAME, Metadata.ASCII_STRING_MARSHALLER);
+            Metadata.Key.of("quorate-forwarded", Metadata.ASCII_STRING_MARSHALLER);
 
     private CallHeaders() {}
 

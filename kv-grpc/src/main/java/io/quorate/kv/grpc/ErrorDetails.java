@@ -15,10 +15,8 @@ import org.jspecify.annotations.Nullable;
 /** Sends an {@link ErrorDetail} in the trailers, together with a gRPC status of similar meaning. */
 final class ErrorDetails {
 
-    static final String NAME = "quorate-error-bin";
-
     private static final Metadata.Key<byte[]> KEY =
-            Metadata.Key.of(NAME, Metadata.BINARY_BYTE_MARSHALLER);
+            Metadata.Key.of("quorate-error-bin", Metadata.BINARY_BYTE_MARSHALLER);
 
     /**
      * The text with which gRPC refuses a message because of its size, before it has any effect.
@@ -100,16 +98,6 @@ final class ErrorDetails {
                             .build());
         }
         return silence(status, sent, node);
-    }
-
-    /**
-     * The failure of a call that ended with a status of gRPC alone.
-     *
-     * @param code the number of the status
-     */
-    static KvFailure failure(int code, String description, boolean sent, String node) {
-        Status status = Status.fromCodeValue(code).withDescription(description);
-        return failure(status.asException(), sent, node);
     }
 
     /** The failure of a call that ended without an answer. */

@@ -9,9 +9,6 @@ import io.quorate.kv.protocol.KvSecurity;
 /** Calls over gRPC, as the service {@code quorate.kv.v1.KvService}. */
 public final class GrpcKvProtocol implements KvProtocol {
 
-    /** Set by the script for commands that end soon. */
-    private static final boolean BRIEF = Boolean.getBoolean("quorate.brief");
-
     public GrpcKvProtocol() {}
 
     @Override
@@ -36,9 +33,7 @@ public final class GrpcKvProtocol implements KvProtocol {
 
     @Override
     public KvConnection connect(String endpoint, KvSecurity security) {
-        return BRIEF && BriefConnection.isFor(security)
-                ? new BriefConnection(endpoint, security)
-                : new GrpcConnection(endpoint, security);
+        return new GrpcConnection(endpoint, security);
     }
 
     @Override
