@@ -167,7 +167,7 @@ final class AdminCalls implements AutoCloseable {
         }
         return effect == Effect.SOME && detail.getOutcomeUnknown()
                 ? new OutcomeUnknownException(message)
-                : new KvClientException(detail.getCode(), message);
+                : new KvClientException(detail.getCode(), message, !failure.isAnswer());
     }
 
     /**

@@ -365,7 +365,7 @@ final class Calls implements AutoCloseable {
                 if (noAnswer == null || !detail.getCode().equals(KvErrorCode.DEADLINE_EXCEEDED)) {
                     noAnswer = detail;
                 }
-                return new KvClientException(noAnswer.getCode(), noAnswer.getMessage());
+                return new KvClientException(noAnswer.getCode(), noAnswer.getMessage(), true);
             } else if (refusal.getLeaderClientAddress().equals(route.endpoint())) {
                 silence = "; " + detail.getMessage();
             }

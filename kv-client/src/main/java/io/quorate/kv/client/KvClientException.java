@@ -17,10 +17,26 @@ public final class KvClientException extends RuntimeException {
                     KvErrorCode.SEQUENCE_ERROR);
 
     private final String code;
+    private final boolean unanswered;
 
     public KvClientException(String code, String message) {
+        this(code, message, false);
+    }
+
+    /**
+     * Creates the exception.
+     *
+     * @param unanswered the value of {@link #isUnanswered}
+     */
+    public KvClientException(String code, String message, boolean unanswered) {
         super(message);
         this.code = code;
+        this.unanswered = unanswered;
+    }
+
+    /** Whether no node answered at all, as opposed to a node refusing the call. */
+    public boolean isUnanswered() {
+        return unanswered;
     }
 
     /** The kind of error, as a word: NOT_LEADER, NO_QUORUM, INVALID_KEY, UNAVAILABLE, ... */

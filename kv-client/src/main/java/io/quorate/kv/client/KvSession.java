@@ -193,9 +193,10 @@ public final class KvSession implements AutoCloseable {
     }
 
     private static KvClientException notOpened(Throwable failure) {
-        String code =
-                failure instanceof KvClientException error ? error.code() : KvErrorCode.UNAVAILABLE;
-        return new KvClientException(code, "no session was opened: " + failure.getMessage());
+        String message = "no session was opened: " + failure.getMessage();
+        return failure instanceof KvClientException error
+                ? new KvClientException(error.code(), message, error.isUnanswered())
+                : new KvClientException(KvErrorCode.UNAVAILABLE, message, true);
     }
 
     private CompletableFuture<WriteReply> send(

@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 /** Judges a cluster from the replies of its nodes. */
 final class Assessment {
 
-    private static final String STANDALONE = "standalone";
+    private static final String STANDALONE_MODE = "standalone";
 
     private final Replies replies;
     private final Instant now;
@@ -34,13 +34,13 @@ final class Assessment {
         if (informed.isEmpty()) {
             return new ClusterVerdict(State.UNREACHED, 0, List.of(), OptionalInt.empty());
         }
-        return informed.get().getMode().equals(STANDALONE)
+        return informed.get().getMode().equals(STANDALONE_MODE)
                 ? standalone(informed.get())
                 : replicated(informed.get());
     }
 
     private static ClusterVerdict standalone(StatusReply only) {
-        boolean runs = only.getHealth().equals(Replies.RUNNING);
+        boolean runs = NodeHealth.of(only) == NodeHealth.RUNNING;
         NodeVerdict node =
                 new NodeVerdict(
                         only.getNode(),
@@ -50,7 +50,7 @@ final class Assessment {
                         only.getDiskFull(),
                         OptionalLong.of(0),
                         OptionalLong.empty(),
-                        runs ? STANDALONE : "",
+                        runs ? NodeRole.STANDALONE.word() : "",
                         0,
                         only.getProgramProblem());
         if (!runs) {

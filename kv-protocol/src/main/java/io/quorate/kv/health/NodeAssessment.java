@@ -8,7 +8,6 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 
 /**
  * Judges one member of a cluster. If the member answers, its own status counts, unless the leader
@@ -16,12 +15,6 @@ import java.util.Set;
  * other nodes.
  */
 final class NodeAssessment {
-
-    private static final String STARTING = "starting";
-
-    /** What the engines call the steps of an election. */
-    private static final Set<String> ELECTING =
-            Set.of("pre-candidate", "candidate", "probing", "preparing");
 
     /** The silence after which a member is down, if a node's status does not name its own limit. */
     private static final long DOWN_AFTER_MILLIS = 5_000;
@@ -62,8 +55,8 @@ final class NodeAssessment {
 
     /** Between two attempts, a voter without a leader calls itself a follower. */
     private static boolean elects(StatusReply reply) {
-        return ELECTING.contains(reply.getRole())
-                || (reply.getLeader() == 0 && reply.getRole().equals("follower"));
+        NodeRole role = NodeRole.of(reply);
+        return role.isCampaigning() || (reply.getLeader() == 0 && role == NodeRole.FOLLOWER);
     }
 
     private static OptionalLong optional(Optional<Long> value) {
@@ -71,10 +64,11 @@ final class NodeAssessment {
     }
 
     private Condition told(StatusReply reply) {
-        if (reply.getHealth().equals(STARTING)) {
+        NodeHealth health = NodeHealth.of(reply);
+        if (health == NodeHealth.STARTING) {
             return Condition.STARTING;
         }
-        if (!reply.getHealth().equals(Replies.RUNNING)) {
+        if (health != NodeHealth.RUNNING) {
             return Condition.STOPPED;
         }
         boolean alone =

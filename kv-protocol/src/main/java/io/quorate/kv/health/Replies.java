@@ -16,8 +16,6 @@ import java.util.stream.Stream;
  */
 final class Replies {
 
-    static final String RUNNING = "running";
-
     private final Map<Integer, StatusReply> byNode = new TreeMap<>();
 
     Replies(Collection<StatusReply> replies) {
@@ -49,7 +47,7 @@ final class Replies {
     }
 
     private Stream<StatusReply> running() {
-        return byNode.values().stream().filter(reply -> reply.getHealth().equals(RUNNING));
+        return byNode.values().stream().filter(reply -> NodeHealth.of(reply) == NodeHealth.RUNNING);
     }
 
     /** How each other node that runs is linked to {@code node}. */

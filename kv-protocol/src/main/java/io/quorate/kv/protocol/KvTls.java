@@ -1,6 +1,8 @@
 package io.quorate.kv.protocol;
 
+import io.quorate.api.HostPort;
 import io.quorate.api.PemFiles;
+import io.quorate.kv.protocol.FrontEndContext.ClientCertificates;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -10,8 +12,12 @@ import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 
@@ -30,6 +36,7 @@ import javax.net.ssl.TrustManagerFactory;
 public record KvTls(Optional<Path> certificate, Optional<Path> key, Optional<Path> trust) {
 
     private static final char[] NO_PASSWORD = {};
+    private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
 
     /**
      * Checks that a certificate and its key come together.
@@ -77,7 +84,7 @@ public record KvTls(Optional<Path> certificate, Optional<Path> key, Optional<Pat
             factory.init(store, NO_PASSWORD);
             return factory.getKeyManagers();
         } catch (GeneralSecurityException | IOException e) {
-            throw impossible(e);
+            throw setupFailed(e);
         }
     }
 
@@ -101,11 +108,68 @@ public record KvTls(Optional<Path> certificate, Optional<Path> key, Optional<Pat
             factory.init(store);
             return factory.getTrustManagers();
         } catch (GeneralSecurityException | IOException e) {
-            throw impossible(e);
+            throw setupFailed(e);
         }
     }
 
-    private static IllegalArgumentException impossible(Exception why) {
+    /**
+     * Creates a TLS context with this side's certificate, if it has one, and its trusted
+     * authorities. Use {@link #serverEngines} or {@link #clientEngines} where an {@link SSLEngine}
+     * is needed.
+     *
+     * @throws IllegalArgumentException if a file cannot be used; the message names it
+     */
+    public SSLContext sslContext() {
+        try {
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(keyManagers(), trustManagers(), null);
+            return context;
+        } catch (GeneralSecurityException e) {
+            throw setupFailed(e);
+        }
+    }
+
+    /**
+     * Reads the files, and returns a factory for the node's side of each connection. Clients are
+     * asked for a certificate only if there are authorities to trust.
+     *
+     * @throws IllegalArgumentException if a file cannot be used; the message names it
+     */
+    public Supplier<SSLEngine> serverEngines(ClientCertificates certificates) {
+        SSLContext context = sslContext();
+        return () -> {
+            SSLEngine engine = context.createSSLEngine();
+            engine.setUseClientMode(false);
+            engine.setEnabledProtocols(PROTOCOLS);
+            if (trust.isPresent() && certificates == ClientCertificates.REQUIRED) {
+                engine.setNeedClientAuth(true);
+            } else {
+                engine.setWantClientAuth(trust.isPresent());
+            }
+            return engine;
+        };
+    }
+
+    /**
+     * Reads the files, and returns a factory for the client's side of each connection to a node.
+     * The engines verify that the node's certificate names its host.
+     *
+     * @throws IllegalArgumentException if a file cannot be used; the message names it
+     */
+    public Supplier<SSLEngine> clientEngines(HostPort node) {
+        SSLContext context = sslContext();
+        return () -> {
+            SSLEngine engine = context.createSSLEngine(node.host(), node.port());
+            engine.setUseClientMode(true);
+            SSLParameters parameters = engine.getSSLParameters();
+            parameters.setProtocols(PROTOCOLS);
+            parameters.setEndpointIdentificationAlgorithm("HTTPS");
+            engine.setSSLParameters(parameters);
+            return engine;
+        };
+    }
+
+    private static IllegalArgumentException setupFailed(Exception why) {
         return new IllegalArgumentException("TLS cannot be set up: " + why, why);
     }
 
