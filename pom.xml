@@ -45,7 +45,10 @@
     <module>consensus-paxos</module>
     <module>kv-protocol</module>
     <module>kv-client</module>
+    <module>simulator</module>
     <module>testkit</module>
+    <module>simulator-raft</module>
+    <module>simulator-paxos</module>
     <module>kv-grpc</module>
     <module>kv-thrift</module>
     <module>kv-resp</module>
@@ -203,6 +206,21 @@
       <dependency>
         <groupId>io.quorate</groupId>
         <artifactId>kv-resp</artifactId>
+        <version>${revision}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>simulator</artifactId>
+        <version>${revision}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>simulator-raft</artifactId>
+        <version>${revision}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>simulator-paxos</artifactId>
         <version>${revision}</version>
       </dependency>
       <dependency>
@@ -662,13 +680,15 @@
                 <dependency>io.quorate:kv-client</dependency>
                 <dependency>org.assertj:assertj-core</dependency>
               </ignoredUnusedDeclaredDependencies>
-              <!-- They come with the test kit, which the simulation command needs. -->
+              <!-- A module may need them at run time although only its tests name them. -->
               <ignoredNonTestScopedDependencies>
                 <dependency>io.quorate:consensus-runtime</dependency>
                 <dependency>org.junit.jupiter:junit-jupiter-api</dependency>
                 <dependency>org.junit.jupiter:junit-jupiter-params</dependency>
               </ignoredNonTestScopedDependencies>
               <ignoredUsedUndeclaredDependencies>
+                <!-- Tests get it with the test kit. -->
+                <dependency>io.quorate:simulator</dependency>
                 <dependency>org.junit.jupiter:junit-jupiter-api</dependency>
                 <dependency>org.junit.jupiter:junit-jupiter-params</dependency>
                 <dependency>org.junit.platform:*</dependency>
@@ -752,8 +772,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- mvn -Dcommand: only what the quorate command is made of. The engines, whose simulated
-           worlds are among their tests, compile them all the same. -->
+      <!-- mvn -Dcommand: only what the quorate command is made of, without tests. -->
       <id>command</id>
       <activation>
         <property>

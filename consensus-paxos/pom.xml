@@ -60,8 +60,6 @@
 
   <properties>
     <test.compiler>4</test.compiler>
-    <!-- The quorate command needs the worlds of its tests, whatever else it leaves out. -->
-    <maven.test.skip>false</maven.test.skip>
     <lint.generated>,-exports</lint.generated>
   </properties>
 
@@ -81,11 +79,35 @@
           </execution>
         </executions>
       </plugin>
+      <!-- Programs that take the simulated worlds from the test jar, and not from simulator-paxos,
+           find a copy in it. That module depends on this one, so the copy is built from source. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>worlds</id>
+            <goals>
+              <goal>add-test-source</goal>
+              <goal>add-test-resource</goal>
+            </goals>
+            <configuration>
+              <sources>
+                <source>../simulator-paxos/src/main/java</source>
+              </sources>
+              <resources>
+                <resource>
+                  <directory>../simulator-paxos/src/main/resources</directory>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Its simulated worlds, for the quorate command. -->
             <id>worlds</id>
             <goals>
               <goal>test-jar</goal>

@@ -12,7 +12,7 @@
 
   <artifactId>simulation</artifactId>
   <name>Quorate simulation command</name>
-  <description>Commands on top of the test kit: quorate sim, quorate compare, and the demo's checked workloads.</description>
+  <description>Commands on top of the simulator: quorate sim, quorate compare, and the demo's checked workloads.</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -45,7 +45,7 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>testkit</artifactId>
+      <artifactId>simulator</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
@@ -55,20 +55,21 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
-    <!-- The worlds of the engines' own tests, chosen by name at run time. -->
+    <!-- The worlds of the engines, chosen by name at run time. -->
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>consensus-raft</artifactId>
-      <version>${revision}</version>
-      <type>test-jar</type>
+      <artifactId>simulator-raft</artifactId>
       <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>consensus-paxos</artifactId>
-      <version>${revision}</version>
-      <type>test-jar</type>
+      <artifactId>simulator-paxos</artifactId>
       <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>testkit</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
@@ -93,7 +94,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Jars that the command needs beyond those of the server. -->
+            <!-- Jars that the command needs beyond those of cli. -->
             <id>lib</id>
             <phase>package</phase>
             <goals>
@@ -101,7 +102,7 @@
             </goals>
             <configuration>
               <includeScope>runtime</includeScope>
-              <includeArtifactIds>testkit,consensus-raft,consensus-paxos</includeArtifactIds>
+              <includeArtifactIds>simulator,simulator-raft,simulator-paxos</includeArtifactIds>
               <outputDirectory>${project.build.directory}/quorate/lib</outputDirectory>
             </configuration>
           </execution>

@@ -12,7 +12,7 @@
 
   <artifactId>testkit</artifactId>
   <name>Quorate test kit</name>
-  <description>The deterministic simulator, and conformance kits for engines, transports, storage, stores and protocols of clients.</description>
+  <description>Conformance kits for engines, transports, storage, stores and client protocols. Brings the simulator.</description>
 
   <properties>
     <test.compiler>4</test.compiler>
@@ -42,6 +42,10 @@
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>consensus-runtime</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>simulator</artifactId>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>

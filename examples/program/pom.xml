@@ -34,17 +34,10 @@
       <artifactId>testkit</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>io.quorate</groupId>
-      <artifactId>consensus-raft</artifactId>
-      <scope>test</scope>
-    </dependency>
     <!-- The simulated worlds of Raft. -->
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>consensus-raft</artifactId>
-      <version>${quorate.version}</version>
-      <type>test-jar</type>
+      <artifactId>simulator-raft</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -1,23 +1,19 @@
-/** Simulator and conformance kits, for authors of engines, transports, storages and stores. */
+/** Conformance kits for authors of engines, transports, storages and stores. */
 module io.quorate.testkit {
     requires transitive io.quorate.api;
     requires transitive io.quorate.kv;
     requires transitive io.quorate.kv.client;
     requires transitive io.quorate.runtime;
+    requires transitive io.quorate.simulator;
     requires transitive org.junit.jupiter.api;
     requires transitive org.junit.jupiter.params;
-    requires java.management;
     requires org.assertj.core;
     requires static transitive org.jspecify;
 
     exports io.quorate.testkit.client;
     exports io.quorate.testkit.engine;
-    exports io.quorate.testkit.history;
     exports io.quorate.testkit.kv;
     exports io.quorate.testkit.net;
-    exports io.quorate.testkit.race;
-    exports io.quorate.testkit.search;
-    exports io.quorate.testkit.sim;
     exports io.quorate.testkit.storage;
     exports io.quorate.testkit.transport;
 

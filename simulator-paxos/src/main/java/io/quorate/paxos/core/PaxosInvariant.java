@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The rules between nodes, over all their lives.
@@ -35,8 +36,8 @@ public final class PaxosInvariant implements ClusterInvariant<PaxosMessage> {
         /** The newest ballot whose promise is counted. */
         private long counted = Ballot.NONE;
 
-        private TamperedCore life;
-        private Leadership leadership;
+        private @Nullable TamperedCore life;
+        private @Nullable Leadership leadership;
         private long governing = -1;
     }
 

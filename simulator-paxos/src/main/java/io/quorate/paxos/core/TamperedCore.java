@@ -30,6 +30,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An honest core with a mistake around it, for clients that also read from quorums, and an operator
@@ -59,7 +60,7 @@ public final class TamperedCore implements ProtocolCore<PaxosMessage> {
     private final Configurations initial;
     private final Set<Long> replayed = new HashSet<>();
     private final Witness witness = new Witness();
-    private Accept lastAccept;
+    private @Nullable Accept lastAccept;
     private long appendedLsn;
     private long requests = 1L << 40;
     private int restlessTicks;

@@ -6,6 +6,7 @@ import io.quorate.testkit.sim.ClusterInvariant;
 import io.quorate.testkit.sim.ClusterView;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +44,7 @@ public final class RaftInvariant implements ClusterInvariant<RaftMessage> {
         private long lastTerm;
         private long commit;
         private long ledTerm;
-        private Configuration used;
+        private @Nullable Configuration used;
         private int configurations;
     }
 
@@ -114,7 +115,7 @@ public final class RaftInvariant implements ClusterInvariant<RaftMessage> {
                     "election safety: nodes " + other + " and " + node + " lead " + core.term());
         }
         for (long index = log.baseIndex() + 1; index <= highestCommit; index++) {
-            Committed committed = committedEntries.get(index);
+            Committed committed = committedAt(index);
             boolean has = index <= log.lastIndex() && log.term(index) == committed.term();
             if (!has && committed.inTerm() < core.term()) {
                 throw broken(
@@ -215,7 +216,11 @@ public final class RaftInvariant implements ClusterInvariant<RaftMessage> {
 
     /** Whether a log has the entry that was committed at {@code index}. */
     private boolean holds(RaftLog log, long index) {
-        return index <= log.baseIndex() || log.term(index) == committedEntries.get(index).term();
+        return index <= log.baseIndex() || log.term(index) == committedAt(index).term();
+    }
+
+    private Committed committedAt(long index) {
+        return Objects.requireNonNull(committedEntries.get(index));
     }
 
     private void checkEntries(RaftNode core, long after) {

@@ -25,7 +25,8 @@ import javax.tools.ToolProvider;
 /** The engine with a mistake in one of its sources, beside the engine as it is. */
 final class MutantLoader extends ClassLoader {
 
-    private static final Path SOURCES = Path.of("src/main/java/io/quorate/raft/core");
+    private static final Path SOURCES =
+            Path.of("../consensus-raft/src/main/java/io/quorate/raft/core");
     private static final String PREFIX = "io.quorate.raft.";
     private static final String GENERATED = "io.quorate.raft.v1.";
 

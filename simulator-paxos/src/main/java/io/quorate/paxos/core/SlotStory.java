@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
 
 /** One slot on all nodes and in all its ballots, and the rules for it. */
 final class SlotStory {
@@ -19,9 +20,9 @@ final class SlotStory {
     private final List<Proposal> proposals = new ArrayList<>(1);
 
     /** The proposal of the lowest ballot that an accept quorum has on disk. */
-    private Proposal settled;
+    private @Nullable Proposal settled;
 
-    private Long chosen;
+    private @Nullable Long chosen;
 
     SlotStory(long slot) {
         this.slot = slot;

@@ -1,7 +1,5 @@
 package io.quorate.testkit.sim;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -37,8 +35,13 @@ public final class OtherJvm {
         Process process =
                 new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor(5, TimeUnit.MINUTES)).isTrue();
-        assertThat(process.exitValue()).isZero();
+        if (!process.waitFor(5, TimeUnit.MINUTES)) {
+            process.destroyForcibly();
+            throw new AssertionError(main.getName() + " did not exit");
+        }
+        if (process.exitValue() != 0) {
+            throw new AssertionError(main.getName() + " exited with " + process.exitValue());
+        }
         return output.lines().toList();
     }
 }

@@ -1,0 +1,12 @@
+/** The deterministic simulator, the exhaustive search, and the checkers of client histories. */
+module io.quorate.simulator {
+    requires transitive io.quorate.api;
+    requires transitive io.quorate.runtime;
+    requires java.management;
+    requires static transitive org.jspecify;
+
+    exports io.quorate.testkit.history;
+    exports io.quorate.testkit.race;
+    exports io.quorate.testkit.search;
+    exports io.quorate.testkit.sim;
+}
