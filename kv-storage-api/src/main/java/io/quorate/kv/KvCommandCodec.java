@@ -8,15 +8,19 @@ import java.util.Optional;
 /**
  * The encoding of commands in the log.
  *
- * <p>The first byte is the version of the format; later versions are refused. A command has only
- * one encoding: other bytes that mean the same are refused too.
+ * <p>The first byte is the format version, and the second the kind of command. Each command has
+ * exactly one encoding.
+ *
+ * <p>The format may grow only in ways that an older node detects as {@link UnknownFormatException}:
+ * by a higher format version, a new kind of command, operation or mutation, a new value of a flag,
+ * or bytes after the end. An older node would treat any other change, such as a wider limit, as a
+ * malformed command, and would diverge.
  */
 public final class KvCommandCodec {
 
     /** The most bytes of an encoded single change without its key and value. */
     public static final int OVERHEAD_BYTES_MAX = 35 + KvOperationCodec.OVERHEAD_BYTES_MAX;
 
-    private static final byte VERSION = 1;
     private static final byte WRITE = 1;
     private static final byte COMMIT = 2;
     private static final byte OPEN_SESSION = 3;
@@ -84,7 +88,7 @@ public final class KvCommandCodec {
 
     private static ByteBuffer header(byte[] array, byte tag, KvCommand command) {
         ByteBuffer out = ByteBuffer.wrap(array);
-        out.put(VERSION).put(tag).putLong(command.timeMillis());
+        out.put(KvOperationCodec.VERSION).put(tag).putLong(command.timeMillis());
         out.put((byte) (command.session().isPresent() ? 1 : 0));
         command.session()
                 .ifPresent(
@@ -98,7 +102,8 @@ public final class KvCommandCodec {
     /**
      * Reads a command. Takes memory in proportion to the bytes that are there.
      *
-     * @throws IllegalArgumentException if the bytes are not a command
+     * @throws UnknownFormatException if the bytes may be a command of a newer version
+     * @throws IllegalArgumentException if the command is malformed
      */
     public static KvCommand decode(Bytes bytes) {
         try {
@@ -113,12 +118,11 @@ public final class KvCommandCodec {
 
     private static KvCommand read(Bytes bytes) {
         ByteBuffer in = bytes.asByteBuffer();
-        byte version = in.get();
-        if (version != VERSION) {
-            throw new IllegalArgumentException(
-                    "format version " + version + " is not " + VERSION + ", the one known here");
+        byte tag = KvOperationCodec.tag(in);
+        // Checked first, since the header of an unknown kind may differ too.
+        if (tag < WRITE || tag > TICK) {
+            throw new UnknownFormatException("unknown command " + tag);
         }
-        byte tag = in.get();
         long timeMillis = in.getLong();
         Optional<SessionCall> session =
                 TransactionCodec.flag(in)
@@ -131,8 +135,8 @@ public final class KvCommandCodec {
         }
         KvCommand.Action action = action(tag, in);
         if (in.hasRemaining()) {
-            throw new IllegalArgumentException(
-                    in.remaining() + " bytes follow a command that has an end");
+            throw new UnknownFormatException(
+                    in.remaining() + " bytes follow the end of the command");
         }
         return new KvCommand(action, session, timeMillis);
     }
@@ -150,7 +154,7 @@ public final class KvCommandCodec {
             case TICK:
                 return new KvCommand.Tick();
             default:
-                throw new IllegalArgumentException("unknown command " + tag);
+                throw new AssertionError(tag);
         }
     }
 }

@@ -64,14 +64,18 @@ public final class KvOperationCodec {
     /**
      * Reads an operation.
      *
-     * @throws IllegalArgumentException if the bytes are not an operation
+     * @throws UnknownFormatException if the bytes may be an operation of a newer version
+     * @throws IllegalArgumentException if the operation is malformed
      */
     public static KvOperation decode(Bytes bytes) {
         ByteBuffer in = bytes.asByteBuffer();
         try {
             byte tag = tag(in);
-            String family = family(take(in, in.getInt()));
-            Bytes key = Bytes.wrap(take(in, in.getInt()));
+            if (tag < PUT || tag > DROP) {
+                throw new UnknownFormatException("unknown operation " + tag);
+            }
+            String family = family(TransactionCodec.array(in));
+            Bytes key = TransactionCodec.bytes(in);
             Bytes value = bytes.slice(in.position(), bytes.size());
             return operation(tag, family, key, value);
         } catch (BufferUnderflowException e) {
@@ -80,7 +84,8 @@ public final class KvOperationCodec {
         }
     }
 
-    private static String family(byte[] utf8) {
+    /** Decodes the name of a column family, and refuses invalid UTF-8. */
+    static String family(byte[] utf8) {
         String family = new String(utf8, StandardCharsets.UTF_8);
         if (!Arrays.equals(family.getBytes(StandardCharsets.UTF_8), utf8)) {
             throw new IllegalArgumentException("the name of a column family is no UTF-8");
@@ -103,13 +108,13 @@ public final class KvOperationCodec {
                         ? new KvOperation.CreateColumnFamily(family)
                         : new KvOperation.DropColumnFamily(family);
             default:
-                throw new IllegalArgumentException("unknown operation " + tag);
+                throw new AssertionError(tag);
         }
     }
 
     private static void absent(String what, Bytes bytes) {
         if (!bytes.isEmpty()) {
-            throw new IllegalArgumentException(
+            throw new UnknownFormatException(
                     "an operation that has no " + what + " comes with " + bytes);
         }
     }
@@ -131,19 +136,13 @@ public final class KvOperationCodec {
     static byte tag(ByteBuffer in) {
         byte version = in.get();
         if (version != VERSION) {
-            throw new IllegalArgumentException(
-                    "format version " + version + " is not " + VERSION + ", the one known here");
+            String message =
+                    "format version " + version + " is not " + VERSION + ", the one known here";
+            // No version writes 0, so it marks malformed bytes.
+            throw version == 0
+                    ? new IllegalArgumentException(message)
+                    : new UnknownFormatException(message);
         }
         return in.get();
-    }
-
-    private static byte[] take(ByteBuffer in, int size) {
-        if (size < 0 || size > in.remaining()) {
-            throw new IllegalArgumentException(
-                    size + " bytes are announced where " + in.remaining() + " are left");
-        }
-        byte[] array = new byte[size];
-        in.get(array);
-        return array;
     }
 }

@@ -17,8 +17,10 @@ final class TransactionCodec {
     private static final byte STAMPED_VALUE = 4;
     private static final byte DELETE_RANGE = 5;
 
-    /** The fewest bytes that a range or a mutation takes, to refuse counts that cannot be true. */
-    private static final int ITEM_BYTES_MIN = 9;
+    private static final int RANGE_BYTES_MIN = 9;
+
+    /** Only the tag, since a mutation of an unknown kind may have nothing else. */
+    private static final int MUTATION_BYTES_MIN = 1;
 
     private TransactionCodec() {}
 
@@ -157,7 +159,7 @@ final class TransactionCodec {
         OptionalLong readVersion = flag(in) ? OptionalLong.of(in.getLong()) : OptionalLong.empty();
         List<KeyRange> reads = ranges(in);
         List<KeyRange> writeConflicts = ranges(in);
-        int count = count(in);
+        int count = count(in, MUTATION_BYTES_MIN);
         List<Mutation> mutations = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             mutations.add(mutation(in));
@@ -166,7 +168,7 @@ final class TransactionCodec {
     }
 
     private static List<KeyRange> ranges(ByteBuffer in) {
-        int count = count(in);
+        int count = count(in, RANGE_BYTES_MIN);
         List<KeyRange> ranges = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             String family = text(in);
@@ -182,6 +184,10 @@ final class TransactionCodec {
 
     private static Mutation mutation(ByteBuffer in) {
         byte tag = in.get();
+        // Checked first, since an unknown kind may have other fields.
+        if (tag < PUT || tag > DELETE_RANGE) {
+            throw new UnknownFormatException("unknown mutation " + tag);
+        }
         String family = text(in);
         Bytes key = bytes(in);
         switch (tag) {
@@ -196,21 +202,22 @@ final class TransactionCodec {
             case STAMPED_VALUE:
                 return new Mutation.PutStampedValue(family, key, bytes(in));
             default:
-                throw new IllegalArgumentException("unknown mutation " + tag);
+                throw new AssertionError(tag);
         }
     }
 
     static boolean flag(ByteBuffer in) {
         byte flag = in.get();
         if (flag != 0 && flag != 1) {
-            throw new IllegalArgumentException(flag + " is neither yes nor no");
+            throw new UnknownFormatException("a flag has the unknown value " + flag);
         }
         return flag == 1;
     }
 
-    private static int count(ByteBuffer in) {
+    /** Reads a count. Refuses one that the remaining bytes cannot hold. */
+    private static int count(ByteBuffer in, int itemBytesMin) {
         int count = in.getInt();
-        if (count < 0 || count > in.remaining() / ITEM_BYTES_MIN) {
+        if (count < 0 || count > in.remaining() / itemBytesMin) {
             throw new IllegalArgumentException(
                     count + " items are announced where " + in.remaining() + " bytes are left");
         }
@@ -218,6 +225,11 @@ final class TransactionCodec {
     }
 
     static Bytes bytes(ByteBuffer in) {
+        return Bytes.wrap(array(in));
+    }
+
+    /** Reads a length, and then that many bytes. */
+    static byte[] array(ByteBuffer in) {
         int size = in.getInt();
         if (size < 0 || size > in.remaining()) {
             throw new IllegalArgumentException(
@@ -225,19 +237,19 @@ final class TransactionCodec {
         }
         byte[] array = new byte[size];
         in.get(array);
-        return Bytes.wrap(array);
+        return array;
     }
 
+    /**
+     * Reads the name of a column family. The server limits names by characters, so logs may contain
+     * names with too many bytes. Such a command is malformed in every version.
+     */
     private static String text(ByteBuffer in) {
-        Bytes bytes = bytes(in);
-        if (bytes.size() > ColumnFamilies.NAME_BYTES_MAX) {
+        byte[] utf8 = array(in);
+        if (utf8.length > ColumnFamilies.NAME_BYTES_MAX) {
             throw new IllegalArgumentException(
-                    "the name of a column family has " + bytes.size() + " bytes");
+                    "the name of a column family has " + utf8.length + " bytes");
         }
-        String text = bytes.toUtf8();
-        if (!Bytes.utf8(text).equals(bytes)) {
-            throw new IllegalArgumentException("the name of a column family is no UTF-8");
-        }
-        return text;
+        return KvOperationCodec.family(utf8);
     }
 }

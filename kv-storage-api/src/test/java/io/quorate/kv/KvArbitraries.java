@@ -1,6 +1,7 @@
 package io.quorate.kv;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.NodeId;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -47,7 +48,20 @@ final class KvArbitraries {
                 operations().map(KvCommand.Write::new),
                 transactions().map(KvCommand.Commit::new),
                 Arbitraries.longs().map(KvCommand.OpenSession::new),
-                Arbitraries.longs().map(KvCommand.EndSession::new));
+                Arbitraries.longs().map(KvCommand.EndSession::new),
+                runs(),
+                Arbitraries.just(new KvCommand.Tick()));
+    }
+
+    private static Arbitrary<KvCommand.Run> runs() {
+        Arbitrary<Integer> positive = Arbitraries.integers().between(1, 1 << 20);
+        return Combinators.combine(
+                        Combinators.combine(Arbitraries.of("p", "resp", "a-1"), positive)
+                                .as(ProgramId::new),
+                        bytes().list().ofMaxSize(4),
+                        Combinators.combine(positive, positive).as(KvLimits::new),
+                        Arbitraries.integers().between(1, 9).map(NodeId::of).list().ofMaxSize(5))
+                .as(KvCommand.Run::new);
     }
 
     private static Arbitrary<Transaction> transactions() {
@@ -96,6 +110,7 @@ final class KvArbitraries {
     static Arbitrary<KvOutcome> outcomes() {
         return Arbitraries.oneOf(
                 Arbitraries.longs().map(KvOutcome.Done::new),
+                Combinators.combine(Arbitraries.longs(), bytes()).as(KvOutcome.Replied::new),
                 errors().map(KvOutcome.Rejected::new));
     }
 

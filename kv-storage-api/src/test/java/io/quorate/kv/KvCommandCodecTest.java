@@ -2,13 +2,16 @@ package io.quorate.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.NodeId;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
+import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -36,11 +39,44 @@ class KvCommandCodecTest {
     @Property(tries = 5_000)
     void anyBytesAreACommandOrRefused(@ForAll byte[] bytes) {
         decodesOrRefuses(bytes);
-        for (byte tag = 1; tag <= 4; tag++) {
+        for (byte tag = 1; tag <= 6; tag++) {
             byte[] headed =
                     ByteBuffer.allocate(2 + bytes.length).put((byte) 1).put(tag).put(bytes).array();
             decodesOrRefuses(headed);
         }
+    }
+
+    /** Otherwise a client could stop every node with a request. */
+    @Property(tries = 500, seed = "1")
+    void noColumnFamilyNameMakesACommandLookNewer(@ForAll("names") String name) {
+        Bytes key = Bytes.utf8("k");
+        Transaction transaction =
+                new Transaction(
+                        OptionalLong.of(1),
+                        List.of(KeyRange.all(name)),
+                        List.of(KeyRange.all(name)),
+                        List.of(new Mutation.Delete(name, key)));
+        for (KvCommand.Action action :
+                List.of(
+                        new KvCommand.Write(new KvOperation.Delete(name, key)),
+                        new KvCommand.Commit(transaction))) {
+            Bytes encoded = KvCommandCodec.encode(new KvCommand(action, Optional.empty(), 1));
+            assertThat(
+                            catchThrowable(() -> KvCommandCodec.decode(encoded))
+                                    instanceof UnknownFormatException)
+                    .isFalse();
+        }
+    }
+
+    /** Any characters, including unpaired surrogates. */
+    @Provide
+    Arbitrary<String> names() {
+        return Arbitraries.integers()
+                .between(0, 0xFFFF)
+                .map(Character::toString)
+                .list()
+                .ofMaxSize(70)
+                .map(parts -> String.join("", parts));
     }
 
     static Stream<KvCommand> samples() {
@@ -65,6 +101,15 @@ class KvCommandCodecTest {
                         new KvCommand.Write(new KvOperation.Delete("default", Bytes.utf8("key"))),
                         session,
                         1),
+                new KvCommand(
+                        new KvCommand.Run(
+                                new ProgramId("p", 2),
+                                List.of(Bytes.utf8("x"), Bytes.EMPTY),
+                                KvLimits.DEFAULT,
+                                List.of(NodeId.of(3))),
+                        session,
+                        1),
+                new KvCommand(new KvCommand.Tick(), Optional.empty(), 1),
                 new KvCommand(new KvCommand.OpenSession(60_000), Optional.empty(), 1),
                 new KvCommand(new KvCommand.EndSession(17), Optional.empty(), 1));
     }

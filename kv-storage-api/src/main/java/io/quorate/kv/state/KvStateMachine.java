@@ -9,6 +9,7 @@ import io.quorate.kv.KvError;
 import io.quorate.kv.KvOperationCodec;
 import io.quorate.kv.KvOutcome;
 import io.quorate.kv.PositionedCommand;
+import io.quorate.kv.UnknownFormatException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -18,8 +19,10 @@ import java.util.List;
  * The replicated state machine of the key-value store: decodes commands, applies them to a {@link
  * VersionedStore} and encodes their outcomes. Does not own the store.
  *
- * <p>Invariant: bytes that are not a command have the same outcome on all replicas, and change
- * nothing.
+ * <p>Invariant: no replica skips a command that another replica executes. A malformed command is
+ * rejected on every replica, and changes nothing. A command of a newer version makes {@link #apply}
+ * throw {@link UnknownFormatException} before it applies any command of the batch, which stops the
+ * node.
  */
 public final class KvStateMachine implements StateMachine {
 
@@ -44,6 +47,13 @@ public final class KvStateMachine implements StateMachine {
                 commands.add(
                         new PositionedCommand(
                                 decision.position(), KvCommandCodec.decode(decision.command())));
+            } catch (UnknownFormatException e) {
+                throw new UnknownFormatException(
+                        "the command at position "
+                                + decision.position()
+                                + " needs a newer version ("
+                                + e.getMessage()
+                                + "); upgrade this node, and it continues where it stopped");
             } catch (IllegalArgumentException e) {
                 results[i] =
                         KvOperationCodec.encode(

@@ -7,6 +7,7 @@ import io.quorate.kv.KvException;
 import io.quorate.kv.KvLimits;
 import io.quorate.kv.KvOutcome;
 import io.quorate.kv.KvView;
+import io.quorate.kv.PositionedCommand;
 import io.quorate.kv.ProgramCall;
 import io.quorate.kv.ProgramId;
 import io.quorate.kv.ProgramMissingException;
@@ -94,12 +95,17 @@ public final class ProgramState {
      * Checks that a decided command can be applied here. Skipping it would make this replica
      * differ.
      */
-    void requireAvailable(KvCommand.Action action) {
-        if (action instanceof KvCommand.Run run
+    void requireAvailable(PositionedCommand command) {
+        if (command.command().action() instanceof KvCommand.Run run
                 && !run.program().equals(VersionedStore.UPGRADE)
                 && !available.all().containsKey(run.program())) {
             awaited = run.program();
-            throw new ProgramMissingException("this node lacks " + run.program());
+            throw new ProgramMissingException(
+                    "this node lacks "
+                            + run.program()
+                            + ", which the command at position "
+                            + command.position()
+                            + " calls; install the program or upgrade this node");
         }
     }
 

@@ -175,7 +175,7 @@ public final class VersionedStore {
     private List<KvOutcome> apply(List<PositionedCommand> commands, long stepBytes) {
         requireWhole();
         requireIncreasing(commands);
-        commands.forEach(command -> programs.requireAvailable(command.command().action()));
+        commands.forEach(programs::requireAvailable);
         List<KvOutcome> outcomes = new ArrayList<>(commands.size());
         Iterator<PositionedCommand> rest = commands.iterator();
         while (rest.hasNext()) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.api.Bytes;
 import io.quorate.api.Decision;
 import io.quorate.api.StateSnapshot;
+import io.quorate.kv.KeyRange;
 import io.quorate.kv.KvCommand;
 import io.quorate.kv.KvCommandCodec;
 import io.quorate.kv.KvError;
@@ -14,11 +15,14 @@ import io.quorate.kv.KvOperationCodec;
 import io.quorate.kv.KvOutcome;
 import io.quorate.kv.KvStore;
 import io.quorate.kv.Mutation;
+import io.quorate.kv.StateDigest;
 import io.quorate.kv.Transaction;
+import io.quorate.kv.UnknownFormatException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -67,7 +71,7 @@ class KvStateMachineTest {
                         command(new KvOperation.Delete("users", Bytes.utf8("key"))),
                         Bytes.EMPTY,
                         good.slice(0, 7),
-                        Bytes.utf8("nonsense"),
+                        Bytes.utf8("\0nonsense"),
                         Bytes.wrap(new byte[100]))
                 .list()
                 .ofMaxSize(30);
@@ -176,7 +180,7 @@ class KvStateMachineTest {
         Bytes good = put("a", "2");
         List<Bytes> garbage = new ArrayList<>();
         garbage.add(Bytes.EMPTY);
-        garbage.add(Bytes.utf8("nonsense"));
+        garbage.add(Bytes.utf8("\0nonsense"));
         garbage.add(Bytes.wrap(new byte[1 << 16]));
         for (int size = 0; size < good.size() - 1; size++) {
             garbage.add(good.slice(0, size));
@@ -189,12 +193,71 @@ class KvStateMachineTest {
         assertThat(store.digest().hash()).isEqualTo(hash);
     }
 
+    /** HEAD stands for the time and the absent session, TX for a transaction of one mutation. */
+    @ParameterizedTest
+    @CsvSource({
+        "02, format version 2",
+        "ff, format version -1",
+        "01 07, unknown command 7",
+        "01 07 HEAD 0000, unknown command 7",
+        "01 06 0000000000000007 02, a flag has the unknown value 2",
+        "01 06 HEAD 00, 1 bytes follow the end",
+        "01 03 HEAD 0000000000001000 0000, 2 bytes follow the end",
+        "01 01 HEAD 02 01, format version 2",
+        "01 01 HEAD 01 05, unknown operation 5",
+        "01 01 HEAD 01 02 00000001 63 00000001 6b 00, has no value",
+        "01 02 HEAD TX 06, unknown mutation 6",
+        "01 02 HEAD TX 06 ffffffffffffffffffff, unknown mutation 6",
+        "01 02 HEAD TX 02 00000001 63 00000001 6b 00, 1 bytes follow the end",
+    })
+    void commandOfANewerVersionIsNeverSkipped(String hex, String reason) {
+        String digits =
+                hex.replace("HEAD", "0000000000000007 00")
+                        .replace("TX", "00 00000000 00000000 00000001")
+                        .replace(" ", "");
+        Bytes newer = Bytes.wrap(HexFormat.of().parseHex(digits));
+        apply(1, put("a", "1"));
+        StateDigest before = store.digest();
+        List<Decision> batch =
+                List.of(
+                        new Decision(2, 1, put("a", "2")),
+                        new Decision(3, 1, newer),
+                        new Decision(4, 1, put("a", "4")));
+
+        assertThatThrownBy(() -> machine.apply(batch))
+                .isInstanceOf(UnknownFormatException.class)
+                .hasMessageContainingAll("at position 3", reason, "upgrade this node");
+
+        assertThat(machine.lastApplied()).isEqualTo(1);
+        assertThat(store.digest()).isEqualTo(before);
+    }
+
+    /** The server counts the characters of a name, so a client can get these into the log. */
+    @Test
+    void columnFamilyNameWithTooManyBytesIsRejectedAndStopsNoNode() {
+        String name = "\u00e9".repeat(40);
+        Transaction read =
+                new Transaction(
+                        OptionalLong.of(0), List.of(KeyRange.all(name)), List.of(), List.of());
+
+        assertThat(apply(1, commit(List.of(new Mutation.Delete(name, Bytes.utf8("k"))))))
+                .isEqualTo(NO_OPERATION);
+        assertThat(
+                        apply(
+                                2,
+                                KvCommandCodec.encode(
+                                        new KvCommand(
+                                                new KvCommand.Commit(read), Optional.empty(), 7))))
+                .isEqualTo(NO_OPERATION);
+        assertThat(machine.lastApplied()).isEqualTo(2);
+    }
+
     @Test
     void resultsStandInTheOrderOfTheirDecisions() {
         List<Bytes> results =
                 machine.apply(
                         List.of(
-                                new Decision(3, 1, Bytes.utf8("garbage")),
+                                new Decision(3, 1, Bytes.utf8("\0garbage")),
                                 new Decision(5, 1, put("a", "1")),
                                 new Decision(6, 1, Bytes.EMPTY),
                                 new Decision(9, 1, put("b", "2")),
@@ -213,7 +276,7 @@ class KvStateMachineTest {
     @Test
     void snapshotBringsAnotherReplicaToTheSameState() throws IOException {
         apply(1, put("a", "1"));
-        apply(2, Bytes.utf8("garbage"));
+        apply(2, Bytes.utf8("\0garbage"));
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         long position;
         try (StateSnapshot snapshot = machine.prepareSnapshot()) {

@@ -176,7 +176,9 @@ class ProgramStateTest {
         ProgramId newer = new ProgramId("test", 2);
 
         assertThatThrownBy(() -> rig.apply(ProgramRig.command(newer, List.of())))
-                .isInstanceOf(ProgramMissingException.class);
+                .isInstanceOf(ProgramMissingException.class)
+                .hasMessageContainingAll(
+                        "program 'test' (version 2)", "at position 1", "upgrade this node");
 
         assertThat(store.appliedPosition()).isZero();
         assertThat(rig.versions.programs().awaited()).contains(newer);
