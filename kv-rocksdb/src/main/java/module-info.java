@@ -2,6 +2,7 @@
 module io.quorate.kv.rocksdb {
     requires transitive io.quorate.api;
     requires transitive io.quorate.kv;
+    requires com.google.common;
     requires jdk.management;
     requires org.slf4j;
     requires rocksdbjni;

@@ -43,7 +43,7 @@ record Catalog(long position, Map<String, Long> ids) {
                 }
                 ids.put(key.substring(FAMILY_PREFIX.length()), number(db, entries.value()));
             }
-            db.requireWhole(entries);
+            db.requireNoError(entries);
         }
         return new Catalog(position, ids);
     }

@@ -1,5 +1,8 @@
 package io.quorate.kv.rocksdb;
 
+import io.quorate.kv.KvError;
+import io.quorate.kv.KvException;
+import java.util.Map;
 import org.rocksdb.ColumnFamilyHandle;
 
 /**
@@ -21,6 +24,15 @@ record Family(String name, long id, ColumnFamilyHandle handle, int number) {
     /** The name in RocksDB of the family {@code id}: nothing that a user chose is part of it. */
     static String nativeName(long id) {
         return PREFIX + id;
+    }
+
+    /** Looks up a column family, or throws {@link KvError.UnknownColumnFamily}. */
+    static Family find(Map<String, Family> families, String name) {
+        Family family = families.get(name);
+        if (family == null) {
+            throw new KvException(new KvError.UnknownColumnFamily(name));
+        }
+        return family;
     }
 
     static boolean isNativeName(String name) {

@@ -45,14 +45,14 @@ final class LiveFiles implements AutoCloseable {
      *
      * @return null if the disk is full: the apply thread must not wait for room
      */
-    static @Nullable LiveFiles flush(Generation generation) throws IOException {
-        long errors = generation.database().backgroundErrors();
+    static @Nullable LiveFiles flush(Database database) throws IOException {
+        long errors = database.rocks().backgroundErrors();
         try {
-            generation.beginFlush();
+            database.beginFlush();
         } catch (StoreFullException e) {
             return null;
         }
-        return new LiveFiles(generation.database(), generation.position(), errors);
+        return new LiveFiles(database.rocks(), database.position(), errors);
     }
 
     static boolean isTable(String name) {

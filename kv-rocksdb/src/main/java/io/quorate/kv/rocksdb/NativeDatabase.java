@@ -39,7 +39,7 @@ final class NativeDatabase {
     private static final long STOPPED_NANOS = 1_000_000;
 
     /** More than the files that describe all families. */
-    private static final long FAMILY_ROOM_BYTES = 8L << 20;
+    private static final long FAMILY_SPACE_BYTES = 8L << 20;
 
     /** Only the message tells a failed read from a failed write or sync. */
     private static final Pattern FAILED_TABLE_READ = Pattern.compile("While pread .*\\.sst: ");
@@ -55,7 +55,7 @@ final class NativeDatabase {
     /** The families that it had when it was opened, by their names in RocksDB; no system family. */
     private final Map<String, ColumnFamilyHandle> found;
 
-    private final Sizes sizes = new Sizes();
+    private final FamilySizes sizes = new FamilySizes();
     private volatile boolean closing;
     private volatile @Nullable DamagedDatabaseException damage;
 
@@ -154,10 +154,10 @@ final class NativeDatabase {
      * Makes sure that families can be created. If RocksDB runs out of room halfway, the families
      * exist but cannot be used.
      */
-    void requireRoomForFamilies() throws StoreFullException {
+    void requireSpaceForFamilies() throws StoreFullException {
         File disk = directory.toFile();
         // The size is 0 if the file system does not report it.
-        if (disk.getUsableSpace() < FAMILY_ROOM_BYTES && disk.getTotalSpace() > 0) {
+        if (disk.getUsableSpace() < FAMILY_SPACE_BYTES && disk.getTotalSpace() > 0) {
             throw new StoreFullException(
                     "the database " + directory + " has no room for another column family", null);
         }
@@ -205,7 +205,8 @@ final class NativeDatabase {
      * <p>While memory is full, this waits outside of RocksDB. A write that waits inside would keep
      * RocksDB from continuing after a full disk, and would wait for ever.
      *
-     * @throws StoreFullException if this would wait while the database is {@link #endWaits closing}
+     * @throws StoreFullException if this would wait while the database is {@link #abortWaits
+     *     closing}
      */
     void writeUnlogged(Batch batch) throws IOException {
         try (WriteBatch whole = new WriteBatch(batch.encode())) {
@@ -224,7 +225,7 @@ final class NativeDatabase {
     /** Returns false if writes are stopped at present. */
     private boolean isWritten(WriteBatch whole) throws RocksDBException {
         try {
-            db.write(options.promptWrite(), whole);
+            db.write(options.nonBlockingWrite(), whole);
             return true;
         } catch (RocksDBException e) {
             Status status = e.getStatus();
@@ -327,7 +328,7 @@ final class NativeDatabase {
     }
 
     /** Called after a loop over {@code iterator}, which ends early if reading fails. */
-    void requireWhole(RocksIterator iterator) throws IOException {
+    void requireNoError(RocksIterator iterator) throws IOException {
         try {
             iterator.status();
         } catch (RocksDBException e) {
@@ -422,7 +423,7 @@ final class NativeDatabase {
     }
 
     /** Ends all waits for room, so that the locks for closing become free. */
-    void endWaits() {
+    void abortWaits() {
         closing = true;
     }
 

@@ -1,7 +1,6 @@
 package io.quorate.kv.rocksdb;
 
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -63,11 +62,8 @@ final class NativeLibrary {
     }
 
     private static void delete(Path folder) {
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
-            for (Path file : files) {
-                Files.delete(file);
-            }
-            Files.delete(folder);
+        try {
+            StoreDirectory.deleteTree(folder);
         } catch (IOException e) {
             // Some systems keep a library until the process ends; then its loader deletes it.
             folder.toFile().deleteOnExit();

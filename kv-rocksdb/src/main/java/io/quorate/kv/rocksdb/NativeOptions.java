@@ -60,7 +60,7 @@ final class NativeOptions implements AutoCloseable {
     private final ColumnFamilyOptions family;
     private final DBOptions database;
     private final WriteOptions durableWrite = new WriteOptions().setSync(true);
-    private final WriteOptions promptWrite =
+    private final WriteOptions nonBlockingWrite =
             new WriteOptions().setDisableWAL(true).setNoSlowdown(true);
     private final FlushOptions flush = new FlushOptions().setWaitForFlush(true);
     private final FlushOptions backgroundFlush =
@@ -153,8 +153,8 @@ final class NativeOptions implements AutoCloseable {
     }
 
     /** Not logged, and fails where others would wait. */
-    WriteOptions promptWrite() {
-        return promptWrite;
+    WriteOptions nonBlockingWrite() {
+        return nonBlockingWrite;
     }
 
     FlushOptions flush() {
@@ -175,7 +175,7 @@ final class NativeOptions implements AutoCloseable {
         lastFlush.close();
         backgroundFlush.close();
         flush.close();
-        promptWrite.close();
+        nonBlockingWrite.close();
         durableWrite.close();
         database.close();
         family.close();

@@ -14,7 +14,7 @@ public final class RocksCheckpointFormat implements CheckpointFormat {
 
     /** Reads a database that is open. */
     private interface Reader {
-        void read(Generation generation) throws IOException;
+        void read(Database database) throws IOException;
     }
 
     @Override
@@ -30,7 +30,7 @@ public final class RocksCheckpointFormat implements CheckpointFormat {
     @Override
     public void verify(long position, Map<String, Path> files, Set<String> copied)
             throws IOException {
-        read(position, files, generation -> {});
+        read(position, files, database -> {});
         for (Map.Entry<String, Path> file : files.entrySet()) {
             if (copied.contains(file.getKey()) && LiveFiles.isTable(file.getKey())) {
                 TableScrub.verify(file.getValue());
@@ -44,8 +44,8 @@ public final class RocksCheckpointFormat implements CheckpointFormat {
         read(
                 position,
                 files,
-                generation -> {
-                    try (View view = generation.view(position, false)) {
+                database -> {
+                    try (PinnedView view = database.view(position, false)) {
                         KvSnapshotFormat.write(view.portable(), out);
                     }
                 });
@@ -63,25 +63,24 @@ public final class RocksCheckpointFormat implements CheckpointFormat {
                 Files.createSymbolicLink(
                         directory.resolve(file.getKey()), file.getValue().toAbsolutePath());
             }
-            read(position, Generation.openReadOnly(directory, RocksTuning.FOR_CHECKPOINTS), reader);
+            read(position, Database.openReadOnly(directory, RocksTuning.FOR_CHECKPOINTS), reader);
         } finally {
             StoreDirectory.deleteTree(directory);
         }
     }
 
-    private static void read(long position, Generation generation, Reader reader)
-            throws IOException {
+    private static void read(long position, Database database, Reader reader) throws IOException {
         try {
-            if (generation.position() != position) {
+            if (database.position() != position) {
                 throw new IOException(
                         "the checkpoint is at position "
-                                + generation.position()
+                                + database.position()
                                 + ", not "
                                 + position);
             }
-            reader.read(generation);
+            reader.read(database);
         } finally {
-            generation.close();
+            database.close();
         }
     }
 }

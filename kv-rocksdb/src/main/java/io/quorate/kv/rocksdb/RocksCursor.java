@@ -42,7 +42,7 @@ final class RocksCursor implements KvCursor, AutoCloseable {
             return true;
         }
         try {
-            db.requireWhole(entries);
+            db.requireNoError(entries);
         } catch (IOException e) {
             throw DamagedDatabaseException.unchecked(e);
         }

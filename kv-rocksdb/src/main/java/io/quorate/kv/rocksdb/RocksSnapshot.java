@@ -21,14 +21,14 @@ final class RocksSnapshot implements StateSnapshot {
         void ensure(long position, boolean isFlushed) throws IOException;
     }
 
-    private final View view;
+    private final PinnedView view;
     private final @Nullable LiveFiles files;
     private final Durability durability;
 
     /**
      * @param files of the flush that began with the view; null if there is to be no checkpoint
      */
-    RocksSnapshot(View view, @Nullable LiveFiles files, Durability durability) {
+    RocksSnapshot(PinnedView view, @Nullable LiveFiles files, Durability durability) {
         this.view = view;
         this.files = files;
         this.durability = durability;
@@ -65,6 +65,6 @@ final class RocksSnapshot implements StateSnapshot {
 
     @Override
     public void close() {
-        view.end();
+        view.abort();
     }
 }

@@ -88,7 +88,7 @@ record RocksTuning(
                         .getTotalMemorySize());
     }
 
-    /** Sizes that are neither automatic nor usable. */
+    /** FamilySizes that are neither automatic nor usable. */
     static List<SettingProblem> problems(Settings settings) {
         return Stream.of(
                         tooSmall(settings, "block_cache_bytes", CACHE_BYTES_MIN),

@@ -1,23 +1,19 @@
 package io.quorate.kv.rocksdb;
 
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
 import io.quorate.api.support.DirectoryLock;
 import io.quorate.api.support.DurableFiles;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.NavigableSet;
 import java.util.OptionalLong;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,12 +47,12 @@ final class StoreDirectory implements AutoCloseable {
     }
 
     /** The directory without a lock, so another process could use it. */
-    static StoreDirectory unreserved(Path directory) {
+    static StoreDirectory unlocked(Path directory) {
         return new StoreDirectory(directory, () -> {});
     }
 
     /** The number that {@link #recover} would return. Changes nothing. */
-    OptionalLong present() throws IOException {
+    OptionalLong current() throws IOException {
         if (!Files.isDirectory(directory)) {
             return OptionalLong.empty();
         }
@@ -162,32 +158,11 @@ final class StoreDirectory implements AutoCloseable {
         DurableFiles.syncDirectory(directory);
     }
 
+    /** Deletes a directory with its contents, if it exists. Does not follow symbolic links. */
     static void deleteTree(Path root) throws IOException {
-        if (!Files.exists(root)) {
-            return;
-        }
-        List<Path> all = new ArrayList<>();
-        Files.walkFileTree(
-                root,
-                new SimpleFileVisitor<Path>() {
-                    @Override
-                    public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                        all.add(file);
-                        return FileVisitResult.CONTINUE;
-                    }
-
-                    @Override
-                    public FileVisitResult postVisitDirectory(
-                            Path visited, @Nullable IOException failure) throws IOException {
-                        if (failure != null) {
-                            throw failure;
-                        }
-                        all.add(visited);
-                        return FileVisitResult.CONTINUE;
-                    }
-                });
-        for (Path path : all) {
-            Files.delete(path);
+        if (Files.exists(root)) {
+            // Only this process uses the tree, so nobody swaps a directory for a link meanwhile.
+            MoreFiles.deleteRecursively(root, RecursiveDeleteOption.ALLOW_INSECURE);
         }
     }
 

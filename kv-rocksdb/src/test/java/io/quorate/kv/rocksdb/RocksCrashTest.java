@@ -84,7 +84,7 @@ final class RocksCrashTest {
 
     @ParameterizedTest
     @CsvSource({"1,false", "2,false", "3,false", "4,false", "5,true"})
-    void crashSetsBackToAStateThatWas(long seed, boolean logged) throws IOException {
+    void crashRollsBackToAnEarlierState(long seed, boolean logged) throws IOException {
         Random random = new Random(seed);
         History history = new History();
         Path directory = scratch.resolve("a");

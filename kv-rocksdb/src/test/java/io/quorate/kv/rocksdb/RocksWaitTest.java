@@ -94,7 +94,7 @@ final class RocksWaitTest {
     /** Otherwise each try leaves one behind. */
     @Test
     void aColumnFamilyThatWaitsForRoomIsMadeOnce() throws Exception {
-        store.database().endWaits();
+        store.database().abortWaits();
         assertHasNoRoom(this::writeUntilThatFails);
         for (int i = 0; i < 5; i++) {
             assertHasNoRoom(() -> Stores.apply(store, Stores.create("b"), Stores.create("c")));

@@ -34,7 +34,7 @@ import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 
 /** Closing during queries and snapshots, failed writes, and files that stay behind. */
-final class RocksLifeTest {
+final class RocksLifecycleTest {
 
     @TempDir Path scratch;
 

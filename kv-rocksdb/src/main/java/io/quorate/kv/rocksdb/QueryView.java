@@ -4,8 +4,6 @@ import io.quorate.api.Bytes;
 import io.quorate.kv.KeyRange;
 import io.quorate.kv.KvCursor;
 import io.quorate.kv.KvEntry;
-import io.quorate.kv.KvError;
-import io.quorate.kv.KvException;
 import io.quorate.kv.KvView;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -13,11 +11,12 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.Snapshot;
 
 /** A database as of one moment, for one query. No column family is deleted while it is open. */
-final class Moment implements KvView, AutoCloseable {
+final class QueryView implements KvView, AutoCloseable {
 
     private final NativeDatabase db;
     private final TreeMap<String, Family> families;
@@ -36,17 +35,14 @@ final class Moment implements KvView, AutoCloseable {
      *
      * @param position a position that was applied before
      */
-    Moment(Generation generation, long position) {
-        this(
-                generation.database(),
-                generation.families(),
-                position,
-                generation.database().snapshot());
+    QueryView(Database database, long position) {
+        this(database.rocks(), database.families(), position, database.rocks().snapshot());
         opened.add(() -> db.release(snapshot));
     }
 
     /** Shows a snapshot that stays open. */
-    Moment(NativeDatabase db, TreeMap<String, Family> families, long position, Snapshot snapshot) {
+    QueryView(
+            NativeDatabase db, TreeMap<String, Family> families, long position, Snapshot snapshot) {
         this.db = db;
         this.families = families;
         this.position = position;
@@ -68,8 +64,7 @@ final class Moment implements KvView, AutoCloseable {
     @Override
     public Optional<Bytes> get(String columnFamily, Bytes key) {
         try {
-            return Optional.ofNullable(
-                            db.get(family(columnFamily).handle(), reading, key.toByteArray()))
+            return Optional.ofNullable(db.get(handle(columnFamily), reading, key.toByteArray()))
                     .map(Bytes::wrap);
         } catch (IOException e) {
             throw DamagedDatabaseException.unchecked(e);
@@ -78,8 +73,7 @@ final class Moment implements KvView, AutoCloseable {
 
     @Override
     public KvCursor cursor(String columnFamily) {
-        RocksCursor cursor =
-                new RocksCursor(db, db.iterator(family(columnFamily).handle(), reading));
+        RocksCursor cursor = new RocksCursor(db, db.iterator(handle(columnFamily), reading));
         opened.push(cursor::close);
         return cursor;
     }
@@ -106,17 +100,11 @@ final class Moment implements KvView, AutoCloseable {
     private RocksCursor within(Bounds bounds, KeyRange range) {
         return new RocksCursor(
                 db,
-                db.iterator(
-                        family(range.columnFamily()).handle(),
-                        bounds.reading().setSnapshot(snapshot)));
+                db.iterator(handle(range.columnFamily()), bounds.reading().setSnapshot(snapshot)));
     }
 
-    private Family family(String name) {
-        Family family = families.get(name);
-        if (family == null) {
-            throw new KvException(new KvError.UnknownColumnFamily(name));
-        }
-        return family;
+    private ColumnFamilyHandle handle(String columnFamily) {
+        return Family.find(families, columnFamily).handle();
     }
 
     @Override

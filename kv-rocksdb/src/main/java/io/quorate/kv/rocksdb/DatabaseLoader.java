@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Fills a new database with whole table files, which need no compaction. The data is valid and
  * durable only after {@link #finish}.
  */
-final class Loader implements KvContents.Visitor, AutoCloseable {
+final class DatabaseLoader implements KvContents.Visitor, AutoCloseable {
 
     private static final long TABLE_BYTES = 64L << 20;
 
@@ -24,7 +24,7 @@ final class Loader implements KvContents.Visitor, AutoCloseable {
     private @Nullable Family current;
     private boolean finished;
 
-    Loader(Path directory, RocksTuning tuning) throws IOException {
+    DatabaseLoader(Path directory, RocksTuning tuning) throws IOException {
         this.db = NativeDatabase.create(directory, tuning);
         this.tuning = tuning;
         this.table = new TableWriter(db);
@@ -61,7 +61,7 @@ final class Loader implements KvContents.Visitor, AutoCloseable {
     }
 
     /** Makes the data durable as the state at {@code position}. */
-    Generation finish(long position) throws IOException {
+    Database finish(long position) throws IOException {
         ingest();
         Batch batch = new Batch();
         Catalog.putFormat(batch);
@@ -70,7 +70,7 @@ final class Loader implements KvContents.Visitor, AutoCloseable {
         db.writeUnlogged(batch);
         db.flush(List.of(db.system()));
         finished = true;
-        return new Generation(db, tuning.logged(), families, position, families.size());
+        return new Database(db, tuning.logged(), families, position, families.size());
     }
 
     /** Closes the database, unless it was finished. */

@@ -10,9 +10,9 @@ import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.RocksIterator;
 
 /** Reads ranges. The iterator sees the state of one moment. */
-final class Ranges {
+final class RangeReader {
 
-    private Ranges() {}
+    private RangeReader() {}
 
     static RangeResult read(NativeDatabase db, ColumnFamilyHandle family, RangeQuery query)
             throws IOException {
@@ -22,7 +22,7 @@ final class Ranges {
         try (Bounds bounds = new Bounds(query.range());
                 RocksIterator entries = db.iterator(family, bounds.reading())) {
             RangeResult result = firstOf(entries, query);
-            db.requireWhole(entries);
+            db.requireNoError(entries);
             return result;
         }
     }

@@ -23,19 +23,19 @@ import org.slf4j.LoggerFactory;
  * <p>Invariant: the families here, the catalog and the applied position agree at every moment for
  * other threads, and after each crash.
  */
-final class Generation {
+final class Database {
 
     /** The divisor for spare families: one family in this number may be spare. */
     private static final int SPARE_PART = 8;
 
-    private static final Logger LOG = LoggerFactory.getLogger(Generation.class);
+    private static final Logger LOG = LoggerFactory.getLogger(Database.class);
 
     private final NativeDatabase db;
     private final boolean logged;
-    private final Set<View> views = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final Set<PinnedView> views = Collections.newSetFromMap(new IdentityHashMap<>());
 
-    /** The part of {@link #views} that ends when this generation is replaced. */
-    private final Set<View> held = Collections.newSetFromMap(new IdentityHashMap<>());
+    /** The part of {@link #views} that ends when this database is replaced. */
+    private final Set<PinnedView> held = Collections.newSetFromMap(new IdentityHashMap<>());
 
     /** Replaced as a whole, never modified. */
     private volatile TreeMap<String, Family> families;
@@ -68,7 +68,7 @@ final class Generation {
     private Runnable whenClosed = () -> {};
 
     /** Takes over an open database whose data is all durable. */
-    Generation(
+    Database(
             NativeDatabase db,
             boolean logged,
             TreeMap<String, Family> families,
@@ -83,16 +83,16 @@ final class Generation {
     }
 
     /** Opens a database as the last process left it. */
-    static Generation open(Path directory, RocksTuning tuning) throws IOException {
+    static Database open(Path directory, RocksTuning tuning) throws IOException {
         return open(NativeDatabase.open(directory, tuning), tuning, true);
     }
 
     /** Opens a database to read it alone. */
-    static Generation openReadOnly(Path directory, RocksTuning tuning) throws IOException {
+    static Database openReadOnly(Path directory, RocksTuning tuning) throws IOException {
         return open(NativeDatabase.openReadOnly(directory, tuning), tuning, false);
     }
 
-    private static Generation open(NativeDatabase db, RocksTuning tuning, boolean writes)
+    private static Database open(NativeDatabase db, RocksTuning tuning, boolean writes)
             throws IOException {
         try {
             return read(db, tuning, writes);
@@ -102,7 +102,7 @@ final class Generation {
         }
     }
 
-    private static Generation read(NativeDatabase db, RocksTuning tuning, boolean writes)
+    private static Database read(NativeDatabase db, RocksTuning tuning, boolean writes)
             throws IOException {
         Catalog catalog = Catalog.read(db);
         Map<String, ColumnFamilyHandle> unclaimed = new TreeMap<>(db.found());
@@ -120,16 +120,16 @@ final class Generation {
             families.put(entry.getKey(), new Family(entry.getKey(), id, handle));
             nextId = Math.max(nextId, id + 1);
         }
-        requireOurs(db, unclaimed);
+        requireOwnFamilies(db, unclaimed);
         if (writes) {
             // Spare families, and those whose creation or removal was interrupted by a crash.
             db.dropFamilies(List.copyOf(unclaimed.values()));
         }
-        return new Generation(db, tuning.logged(), families, catalog.position(), nextId);
+        return new Database(db, tuning.logged(), families, catalog.position(), nextId);
     }
 
-    private static void requireOurs(NativeDatabase db, Map<String, ColumnFamilyHandle> unclaimed)
-            throws IOException {
+    private static void requireOwnFamilies(
+            NativeDatabase db, Map<String, ColumnFamilyHandle> unclaimed) throws IOException {
         for (String name : unclaimed.keySet()) {
             if (!Family.isNativeName(name)) {
                 throw new IOException(
@@ -142,7 +142,7 @@ final class Generation {
         }
     }
 
-    NativeDatabase database() {
+    NativeDatabase rocks() {
         return db;
     }
 
@@ -157,16 +157,16 @@ final class Generation {
     /** Creates a family in RocksDB. It is not part of the store until the catalog names it. */
     Family newFamily(String name) throws IOException {
         if (spare.isEmpty()) {
-            makeSpare();
+            createSpareFamilies();
         }
         Spare next = spare.removeFirst();
         taken.add(next);
         return new Family(name, next.id(), next.handle());
     }
 
-    private void makeSpare() throws IOException {
+    private void createSpareFamilies() throws IOException {
         if (!logged) {
-            db.requireRoomForFamilies();
+            db.requireSpaceForFamilies();
         }
         // One at a time while they are few, and in proportion once each call is expensive.
         int count = 1 + families.size() / SPARE_PART;
@@ -180,13 +180,13 @@ final class Generation {
     }
 
     /** Makes the families spare again that a change has taken, which was not written. */
-    void giveBack() {
+    void returnTakenFamilies() {
         spare.addAll(taken);
         taken.clear();
     }
 
-    /** Writes a change in one step. It is durable on return if this generation is logged. */
-    void write(Change change) throws IOException {
+    /** Writes a change in one step. It is durable on return if this database is logged. */
+    void write(PendingWrite change) throws IOException {
         if (logged) {
             db.writeDurably(change.batch());
             durablePosition = change.position();
@@ -266,11 +266,11 @@ final class Generation {
      *
      * @param shownPosition the position that the view has: {@link #position}, or above with nothing
      *     applied in between
-     * @param abortable whether closing this generation need not wait until the view was read
+     * @param abortable whether closing this database need not wait until the view was read
      */
-    synchronized View view(long shownPosition, boolean abortable) {
-        View view =
-                new View(
+    synchronized PinnedView view(long shownPosition, boolean abortable) {
+        PinnedView view =
+                new PinnedView(
                         db,
                         shownPosition,
                         List.copyOf(families.values()),
@@ -280,23 +280,23 @@ final class Generation {
         return view;
     }
 
-    /** Opens a view as {@link #view}, which {@link #endHeld} ends. */
-    synchronized View hold(long shownPosition) {
-        View view = view(shownPosition, true);
+    /** Opens a view as {@link #view}, which {@link #abortHeldViews} ends. */
+    synchronized PinnedView hold(long shownPosition) {
+        PinnedView view = view(shownPosition, true);
         held.add(view);
         return view;
     }
 
     /** Ends the held views, after waiting for their readers. */
-    void endHeld() {
-        List<View> open;
+    void abortHeldViews() {
+        List<PinnedView> open;
         synchronized (this) {
             open = List.copyOf(held);
         }
-        open.forEach(View::end);
+        open.forEach(PinnedView::abort);
     }
 
-    private synchronized void viewClosed(View view) {
+    private synchronized void viewClosed(PinnedView view) {
         views.remove(view);
         held.remove(view);
         if (retired && views.isEmpty()) {
@@ -315,11 +315,11 @@ final class Generation {
 
     /** Closes this and its views, after waiting for their readers. Makes nothing durable. */
     void close() {
-        List<View> open;
+        List<PinnedView> open;
         synchronized (this) {
             open = List.copyOf(views);
         }
-        open.forEach(View::end);
+        open.forEach(PinnedView::abort);
         synchronized (this) {
             closeNow();
         }

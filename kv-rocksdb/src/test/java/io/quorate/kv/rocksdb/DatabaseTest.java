@@ -12,44 +12,44 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-final class GenerationTest {
+final class DatabaseTest {
 
     @TempDir Path scratch;
 
-    private static void write(Generation generation, KvOperation operation) throws IOException {
-        Change change = new Change(generation);
-        change.add(new PositionedOperation(generation.position() + 1, operation));
-        generation.write(change);
+    private static void write(Database database, KvOperation operation) throws IOException {
+        PendingWrite change = new PendingWrite(database);
+        change.add(new PositionedOperation(database.position() + 1, operation));
+        database.write(change);
     }
 
     @Test
-    void changesAreWrittenWhileAFlushLooksThroughDroppedFamilies() throws Exception {
+    void changesAreWrittenWhileAFlushChecksDroppedFamilies() throws Exception {
         Stores.open(scratch, false).close();
         RocksTuning tuning = RocksTuning.of(Settings.defaults(new RocksKvStoreProvider()), false);
-        Generation generation = Generation.open(scratch.resolve("db-1"), tuning);
-        write(generation, Stores.create("b"));
-        write(generation, Stores.drop("b"));
+        Database database = Database.open(scratch.resolve("db-1"), tuning);
+        write(database, Stores.create("b"));
+        write(database, Stores.drop("b"));
 
         CompletableFuture<Void> flushed = new CompletableFuture<>();
         Thread flush =
                 new Thread(
                         () -> {
                             try {
-                                generation.flushThrough(generation.position());
+                                database.flushThrough(database.position());
                                 flushed.complete(null);
                             } catch (IOException | RuntimeException e) {
                                 flushed.completeExceptionally(e);
                             }
                         });
         // Who looks whether a view reads a family waits for this lock.
-        synchronized (generation) {
+        synchronized (database) {
             flush.start();
             awaitBlocked(flush);
-            write(generation, Stores.put(Stores.MAIN, "k", "v"));
+            write(database, Stores.put(Stores.MAIN, "k", "v"));
         }
 
         assertThat(flushed).succeedsWithin(30, TimeUnit.SECONDS);
-        generation.close();
+        database.close();
     }
 
     private static void awaitBlocked(Thread thread) {

@@ -22,12 +22,12 @@ import org.rocksdb.Snapshot;
  *
  * <p>Invariant: while it is open, its database stays open and keeps its families.
  */
-final class View implements KvContents, HeldState {
+final class PinnedView implements KvContents, HeldState {
 
     private final NativeDatabase db;
     private final long position;
     private final List<Family> families;
-    private final Consumer<View> whenClosed;
+    private final Consumer<PinnedView> whenClosed;
     private final boolean abortable;
     private final Snapshot snapshot;
 
@@ -39,14 +39,14 @@ final class View implements KvContents, HeldState {
      * Opens a view of the present state.
      *
      * @param families in the order of their names
-     * @param abortable whether {@link #end} may interrupt a {@link #forEach}
+     * @param abortable whether {@link #abort} may interrupt a {@link #forEach}
      */
-    View(
+    PinnedView(
             NativeDatabase db,
             long position,
             List<Family> families,
             boolean abortable,
-            Consumer<View> whenClosed) {
+            Consumer<PinnedView> whenClosed) {
         this.db = db;
         this.position = position;
         this.families = families;
@@ -65,7 +65,7 @@ final class View implements KvContents, HeldState {
     }
 
     /** Closes the view without waiting for the end of an abortable read. */
-    void end() {
+    void abort() {
         cancelled = abortable;
         close();
     }
@@ -81,7 +81,7 @@ final class View implements KvContents, HeldState {
                     requireUsable();
                     visitor.entry(Bytes.wrap(entries.key()), Bytes.wrap(entries.value()));
                 }
-                db.requireWhole(entries);
+                db.requireNoError(entries);
             }
         }
     }
@@ -111,8 +111,8 @@ final class View implements KvContents, HeldState {
         requireUsable();
         TreeMap<String, Family> byName = new TreeMap<>();
         families.forEach(family -> byName.put(family.name(), family));
-        try (Moment moment = new Moment(db, byName, position, snapshot)) {
-            return query.apply(moment);
+        try (QueryView view = new QueryView(db, byName, position, snapshot)) {
+            return query.apply(view);
         }
     }
 

@@ -16,9 +16,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Operations that are written in one step, with the column families as they are afterwards. */
-final class Change {
+final class PendingWrite {
 
-    private final Generation generation;
+    private final Database database;
 
     /**
      * An entry to be written.
@@ -31,7 +31,7 @@ final class Change {
     /** The number of entries from which on sorting pays off. */
     private static final int SORTED_MIN = 16;
 
-    private static final Comparator<Entry> BY_PLACE =
+    private static final Comparator<Entry> BY_FAMILY_AND_KEY =
             Comparator.comparingInt(Entry::family).thenComparing(Entry::key);
 
     private final Batch batch = new Batch();
@@ -49,38 +49,17 @@ final class Change {
     /** The outcome of successful operations at the position. */
     private KvOutcome.Done done = new KvOutcome.Done(0);
 
-    Change(Generation generation) {
-        this.generation = generation;
-        this.families = generation.families();
-        this.position = generation.position();
+    PendingWrite(Database database) {
+        this.database = database;
+        this.families = database.families();
+        this.position = database.position();
     }
 
     static boolean touchesFamilies(PositionedOperation positioned) {
-        return positioned.operation().dispatch(TOUCHES_FAMILIES);
+        KvOperation operation = positioned.operation();
+        return operation instanceof KvOperation.CreateColumnFamily
+                || operation instanceof KvOperation.DropColumnFamily;
     }
-
-    private static final KvOperation.Handler<Boolean> TOUCHES_FAMILIES =
-            new KvOperation.Handler<>() {
-                @Override
-                public Boolean onPut(KvOperation.Put put) {
-                    return false;
-                }
-
-                @Override
-                public Boolean onDelete(KvOperation.Delete delete) {
-                    return false;
-                }
-
-                @Override
-                public Boolean onCreateColumnFamily(KvOperation.CreateColumnFamily create) {
-                    return true;
-                }
-
-                @Override
-                public Boolean onDropColumnFamily(KvOperation.DropColumnFamily drop) {
-                    return true;
-                }
-            };
 
     void add(PositionedOperation positioned) throws IOException {
         position = positioned.position();
@@ -134,7 +113,7 @@ final class Change {
             };
 
     private void createFamily(String name) throws IOException {
-        Family family = generation.newFamily(name);
+        Family family = database.newFamily(name);
         Catalog.putFamily(batch, family);
         changeable().put(name, family);
     }
@@ -170,14 +149,14 @@ final class Change {
     Batch batch() {
         boolean sorted = entries.size() >= SORTED_MIN;
         if (sorted) {
-            entries.sort(BY_PLACE);
+            entries.sort(BY_FAMILY_AND_KEY);
         }
         batch.expect(entries.size() + 1, payload);
         for (int i = 0; i < entries.size(); i++) {
             boolean replaced =
                     sorted
                             && i + 1 < entries.size()
-                            && BY_PLACE.compare(entries.get(i), entries.get(i + 1)) == 0;
+                            && BY_FAMILY_AND_KEY.compare(entries.get(i), entries.get(i + 1)) == 0;
             if (!replaced) {
                 add(entries.get(i));
             }

@@ -16,7 +16,7 @@ import org.rocksdb.Status;
  * has not merged yet, and memory that it has only reserved, which may be many times what a small
  * family has: small ones are counted, once after each change.
  */
-final class Sizes {
+final class FamilySizes {
 
     private static final int COUNTED_MAX = 10_000;
 
@@ -69,10 +69,10 @@ final class Sizes {
                     return atLeast(count, estimate);
                 }
             }
-            if (hasGivenUp(entries)) {
+            if (hitSkipLimit(entries)) {
                 return atLeast(count, estimate);
             }
-            db.requireWhole(entries);
+            db.requireNoError(entries);
             return new StoreSize(count, bytes);
         }
     }
@@ -81,7 +81,7 @@ final class Sizes {
         return new StoreSize(Math.max(keys, estimate.keys()), estimate.bytes());
     }
 
-    private static boolean hasGivenUp(RocksIterator entries) {
+    private static boolean hitSkipLimit(RocksIterator entries) {
         try {
             entries.status();
             return false;
