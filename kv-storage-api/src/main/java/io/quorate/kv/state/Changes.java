@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -36,15 +35,24 @@ final class Changes {
 
     /** The changes that follow belong to {@code newPosition}. */
     void moveTo(long newPosition) {
+        Invariant.check(
+                newPosition > position,
+                "a batch goes from position %d to %d",
+                position,
+                newPosition);
         position = newPosition;
     }
 
     Optional<Bytes> get(String family, Bytes key) {
         Long incarnation = deferringIncarnation(family);
-        Write newest = incarnation == null ? null : history.window().newest(incarnation, key);
-        return newest != null && newest.isDeferred()
-                ? newest.value()
-                : pending(family).get(key, () -> store.get(family, key));
+        return incarnation == null
+                ? getStored(family, key)
+                : history.window()
+                        .valueAt(Long.MAX_VALUE, incarnation, key, () -> getStored(family, key));
+    }
+
+    private Optional<Bytes> getStored(String family, Bytes key) {
+        return pending(family).get(key, () -> store.get(family, key));
     }
 
     /** The incarnation of a column family; null unless the window may have its newest values. */
@@ -69,10 +77,8 @@ final class Changes {
         WindowMerge merge =
                 new WindowMerge(
                         window.keys(window.droppedThrough(), incarnation, range, false),
-                        (key, stored) -> {
-                            Write newest = Objects.requireNonNull(window.newest(incarnation, key));
-                            return newest.isDeferred() ? newest.value() : stored;
-                        },
+                        (key, stored) ->
+                                window.valueAt(Long.MAX_VALUE, incarnation, key, () -> stored),
                         visitor);
         forEachStored(range, merge);
         merge.finish();
@@ -137,6 +143,7 @@ final class Changes {
     }
 
     private void add(KvOperation operation) {
+        Invariant.check(position > 0, "a change belongs to no command");
         operations.add(new PositionedOperation(position, operation));
         heldBytes += OVERHEAD_BYTES;
         if (operation instanceof KvOperation.Put put) {
@@ -148,7 +155,13 @@ final class Changes {
 
     /** Counts memory for changes that the end of the batch adds. */
     void reserve(long bytes) {
+        Invariant.check(bytes >= 0, "a batch reserves %d bytes", bytes);
         heldBytes += bytes;
+    }
+
+    /** The position of the newest command of the batch. */
+    long position() {
+        return position;
     }
 
     /** The approximate memory of the changes. */

@@ -23,12 +23,24 @@ final class Families {
     }
 
     void add(String name, long incarnation) {
+        Invariant.check(
+                !incarnations.containsKey(name),
+                "version %d creates a column family that exists",
+                incarnation);
+        Invariant.check(
+                !names.containsKey(incarnation),
+                "version %d creates two column families",
+                incarnation);
         incarnations.put(name, incarnation);
         names.put(incarnation, name);
     }
 
     void remove(String name) {
-        names.remove(incarnations.remove(name));
+        Long incarnation = incarnations.remove(name);
+        Invariant.check(
+                incarnation != null && incarnation > 0,
+                "a missing or the default column family is dropped");
+        names.remove(incarnation);
     }
 
     Set<String> names() {

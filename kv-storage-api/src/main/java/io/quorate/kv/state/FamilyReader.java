@@ -28,8 +28,7 @@ record FamilyReader(StateView state, String family, long incarnation, long versi
 
     private Optional<Bytes> get(Bytes key, Supplier<Optional<Bytes>> stored) {
         if (state.meta().isDeferred(version)) {
-            Write earlier = state.window().newestThrough(version, incarnation, key);
-            return earlier != null && earlier.isDeferred() ? earlier.value() : stored.get();
+            return state.window().valueAt(version, incarnation, key, stored);
         }
         return beforeImage(key).map(Layout::valueOf).orElseGet(stored);
     }

@@ -45,6 +45,10 @@ final class HistoryCursor {
                         ? HistoryPack.decode(stored, after)
                         : List.of(
                                 new HistoryPack.Version(Layout.versionOf(key), stored, List.of()));
+        Invariant.check(
+                !versions.isEmpty() && lastInEntry() == Layout.versionOf(key),
+                "the pack stored under version %d ends at another version",
+                Layout.versionOf(key));
         at = 0;
         entries.next();
         return true;

@@ -1,6 +1,7 @@
 package io.quorate.kv.state;
 
 import io.quorate.api.Bytes;
+import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,6 +68,14 @@ final class HistoryPack {
 
     /** The versions of a pack that are above {@code after}. They share the pack's memory. */
     static List<Version> decode(Bytes pack, long after) {
+        try {
+            return read(pack, after);
+        } catch (BufferUnderflowException e) {
+            throw HistoryRecord.damaged(e);
+        }
+    }
+
+    private static List<Version> read(Bytes pack, long after) {
         List<Version> versions = new ArrayList<>();
         ByteBuffer in = pack.asByteBuffer().position(1);
         while (in.hasRemaining()) {
@@ -84,7 +93,7 @@ final class HistoryPack {
     }
 
     private static Bytes slice(Bytes pack, ByteBuffer in) {
-        int size = in.getInt();
+        int size = HistoryRecord.readLength(in);
         int begin = in.position();
         in.position(begin + size);
         return pack.slice(begin, begin + size);

@@ -2,6 +2,7 @@ package io.quorate.kv.state;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.KeyRange;
+import io.quorate.kv.KvException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.BufferUnderflowException;
@@ -112,11 +113,7 @@ record HistoryRecord(List<WrittenKey> keys, List<KeyRange> ranges, long imageByt
 
     /** Reads the bytes of {@link #encode} from a store that is trusted. */
     static HistoryRecord decode(Bytes record) {
-        return decode(record.asByteBuffer());
-    }
-
-    /** Reads the record at the position of a buffer, and moves behind it. */
-    static HistoryRecord decode(ByteBuffer in) {
+        ByteBuffer in = record.asByteBuffer();
         try {
             long imageBytes = in.getLong();
             List<WrittenKey> keys = new ArrayList<>(1);
@@ -132,10 +129,23 @@ record HistoryRecord(List<WrittenKey> keys, List<KeyRange> ranges, long imageByt
                 ranges.add(new KeyRange(family, begin, ends ? Optional.of(end) : Optional.empty()));
             }
             return new HistoryRecord(keys, ranges, imageBytes);
-        } catch (BufferUnderflowException e) {
-            throw new UncheckedIOException(
-                    "a record of the history is damaged", new IOException(e));
+        } catch (BufferUnderflowException | KvException e) {
+            throw damaged(e);
         }
+    }
+
+    static UncheckedIOException damaged(RuntimeException cause) {
+        return new UncheckedIOException(
+                "a record of the history is damaged", new IOException(cause));
+    }
+
+    /** Reads a length, and refuses one that exceeds the remaining bytes. */
+    static int readLength(ByteBuffer in) {
+        int size = in.getInt();
+        if (size < 0 || size > in.remaining()) {
+            throw new BufferUnderflowException();
+        }
+        return size;
     }
 
     private static String readFamily(ByteBuffer in) {
@@ -145,7 +155,7 @@ record HistoryRecord(List<WrittenKey> keys, List<KeyRange> ranges, long imageByt
     }
 
     private static Bytes read(ByteBuffer in) {
-        byte[] bytes = new byte[in.getInt()];
+        byte[] bytes = new byte[readLength(in)];
         in.get(bytes);
         return Bytes.wrap(bytes);
     }

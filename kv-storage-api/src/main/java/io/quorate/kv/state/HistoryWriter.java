@@ -1,11 +1,9 @@
 package io.quorate.kv.state;
 
 import io.quorate.api.Bytes;
-import io.quorate.kv.KvView;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.ObjLongConsumer;
 
 /**
  * Writes history records and images to the store, and deletes them again. If the store permits it,
@@ -47,27 +45,22 @@ final class HistoryWriter {
         this.mayPack = mayPack;
     }
 
-    /** Starts again with the state of a store, and passes on its history records in order. */
-    void load(KvView view, ObjLongConsumer<HistoryRecord> records) {
-        PackedMeta meta = StateRecords.packedMeta(view);
+    /** Starts again with the metadata of a stored state. {@link #load} then adds its versions. */
+    void reset(PackedMeta meta) {
         hasPackedFormat = meta.newestPacked() > 0;
         deletedThrough = meta.deletedThrough();
         newestPacked = meta.newestPacked();
         firstDeferred = meta.firstDeferred();
         packs.clear();
         totalWeight = 0;
-        if (!StateRecords.exist(view)) {
-            return;
-        }
-        HistoryCursor stored = new HistoryCursor(view, deletedThrough);
-        while (stored.next()) {
-            HistoryRecord record = stored.record();
-            records.accept(record, stored.version());
-            stored.packed()
-                    .ifPresent(version -> addToOpenPack(version, weight(record, version.images())));
-            if (!open.isEmpty() && stored.version() == stored.lastInEntry()) {
-                closePack();
-            }
+    }
+
+    /** Accounts for the stored version at the cursor, whose record the caller has decoded. */
+    void load(HistoryCursor stored, HistoryRecord record) {
+        stored.packed()
+                .ifPresent(version -> addToOpenPack(version, weight(record, version.images())));
+        if (!open.isEmpty() && stored.version() == stored.lastInEntry()) {
+            closePack();
         }
     }
 
@@ -82,6 +75,18 @@ final class HistoryWriter {
             List<Bytes> images,
             boolean isDeferred,
             Changes changes) {
+        Invariant.check(
+                version > Math.max(deletedThrough, newestPacked),
+                "version %d is stored after version %d",
+                version,
+                Math.max(deletedThrough, newestPacked));
+        Invariant.check(
+                mayPack || !isDeferred, "version %d is deferred in a store without packs", version);
+        Invariant.check(
+                isDeferred || firstDeferred == 0,
+                "version %d is not deferred, although the writes from version %d on are",
+                version,
+                firstDeferred);
         long weight = weight(record, images);
         if (!isDeferred
                 && !(mayPack
@@ -126,6 +131,10 @@ final class HistoryWriter {
     }
 
     private void closePack() {
+        Invariant.check(
+                packs.isEmpty() || packs.getLast().last() < open.get(0).number(),
+                "the pack that ends at version %d overlaps the previous one",
+                newestPacked);
         packs.add(new Pack(open.get(0).number(), newestPacked, openWeight));
         open.clear();
         openWeight = 0;
@@ -133,11 +142,20 @@ final class HistoryWriter {
 
     /** Deletes the oldest stored version. */
     void delete(long version, Changes changes) {
+        Invariant.check(
+                version > deletedThrough,
+                "the history of version %d is deleted after that of %d",
+                version,
+                deletedThrough);
         deletedThrough = version;
         if (!open.isEmpty() && open.get(0).number() == version) {
             writePack(changes);
         }
         Pack oldest = packs.peekFirst();
+        Invariant.check(
+                oldest == null || version <= oldest.last(),
+                "the history of version %d is deleted before an older pack",
+                version);
         if (oldest == null || version < oldest.first()) {
             deleteEntries(version, read(version, changes), changes);
         } else if (version == oldest.last()) {
@@ -166,6 +184,11 @@ final class HistoryWriter {
     /** Ends a batch: stores its last pack and the metadata of the state. */
     void finish(Meta meta, Changes changes) {
         writePack(changes);
+        Invariant.check(
+                deletedThrough <= meta.oldest(),
+                "the history is deleted through version %d, but version %d is readable",
+                deletedThrough,
+                meta.oldest());
         if (!hasPackedFormat && newestPacked > 0) {
             hasPackedFormat = true;
             changes.put(Layout.META, PackedMeta.FORMAT);

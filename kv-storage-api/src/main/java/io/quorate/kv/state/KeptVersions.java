@@ -20,6 +20,8 @@ final class KeptVersions {
     }
 
     void add(long version, long versionWeight) {
+        Invariant.check(size == 0 || version > last(), "version %d is kept out of order", version);
+        Invariant.check(versionWeight >= 0, "version %d weighs %d bytes", version, versionWeight);
         if (2 * size == ring.length) {
             long[] larger = new long[2 * ring.length];
             System.arraycopy(ring, head, larger, 0, ring.length - head);
@@ -34,11 +36,16 @@ final class KeptVersions {
     }
 
     long first() {
+        Invariant.check(size > 0, "no version is kept");
         return ring[head];
     }
 
+    private long last() {
+        return ring[(head + 2 * (size - 1)) & (ring.length - 1)];
+    }
+
     long removeFirst() {
-        long version = ring[head];
+        long version = first();
         weight -= ring[head + 1];
         head = (head + 2) & (ring.length - 1);
         size--;

@@ -35,8 +35,7 @@ record Meta(long oldest, long nowMillis, boolean hasPrograms, boolean isUpgraded
 
     static Meta decode(Bytes bytes) {
         if (bytes.size() != BYTES || (bytes.get(0) & ~(PROGRAMS | UPGRADED)) != FORMAT) {
-            throw new IllegalStateException(
-                    "the state of the store has a format that is not known here: " + bytes);
+            throw unknownFormat(bytes);
         }
         ByteBuffer in = bytes.asByteBuffer().position(1);
         return new Meta(
@@ -44,5 +43,10 @@ record Meta(long oldest, long nowMillis, boolean hasPrograms, boolean isUpgraded
                 in.getLong(),
                 (bytes.get(0) & PROGRAMS) != 0,
                 (bytes.get(0) & UPGRADED) != 0);
+    }
+
+    static IllegalStateException unknownFormat(Bytes metadata) {
+        return new IllegalStateException(
+                "the state of the store has a format that is not known here: " + metadata);
     }
 }

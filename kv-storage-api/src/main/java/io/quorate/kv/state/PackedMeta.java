@@ -44,8 +44,11 @@ record PackedMeta(Meta common, long deletedThrough, long newestPacked, long firs
     static PackedMeta decode(Bytes bytes) {
         int end = 2 * Long.BYTES + Meta.BYTES;
         boolean defers = bytes.size() == end + Long.BYTES;
+        if (!defers && bytes.size() != end) {
+            throw Meta.unknownFormat(bytes);
+        }
         return new PackedMeta(
-                Meta.decode(bytes.slice(2 * Long.BYTES, defers ? end : bytes.size())),
+                Meta.decode(bytes.slice(2 * Long.BYTES, end)),
                 Layout.number(bytes, 0),
                 Layout.number(bytes, Long.BYTES),
                 defers ? Layout.number(bytes, end) : 0);

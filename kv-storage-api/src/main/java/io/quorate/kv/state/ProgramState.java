@@ -161,7 +161,8 @@ public final class ProgramState {
         changes.put(Layout.program(use.program().name()), use.encode());
     }
 
-    KvOutcome tick(long version, long groupMillis, Changes changes) {
+    /** Executes a time tick: deletes a bounded number of expired keys. */
+    KvOutcome expire(long version, long groupMillis, Changes changes) {
         Draft draft = transactions.draft(changes);
         tables.expire(groupMillis, draft);
         transactions.write(version, draft, changes);

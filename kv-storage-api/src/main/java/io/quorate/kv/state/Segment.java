@@ -88,6 +88,16 @@ final class Segment {
     void add(long version, long incarnation, Bytes key, Write.Kind kind, Bytes image) {
         int index = size();
         int begin = offsets[2 * index];
+        Invariant.check(
+                hasRoomFor(key.size() + image.size()), "a segment with %d writes is full", index);
+        Invariant.check(
+                index == 0 || versions[index - 1] <= version,
+                "a write of version %d follows a newer one",
+                version);
+        Invariant.check(
+                kind != Write.Kind.DEFERRED || !image.isEmpty(),
+                "a deferred write of version %d has no value",
+                version);
         key.copyTo(data, begin);
         image.copyTo(data, begin + key.size());
         offsets[2 * index + 1] = begin + key.size();
@@ -98,6 +108,10 @@ final class Segment {
         int hash = hash(incarnation, key);
         int at = hash & (slots.length() - 1);
         previous[index] = newest(hash, incarnation, key);
+        Invariant.check(
+                previous[index] == NONE || versions[previous[index]] < version,
+                "version %d writes a key twice",
+                version);
         while (indexIn(slots.get(at)) != previous[index]) {
             at = (at + 1) & (slots.length() - 1);
         }

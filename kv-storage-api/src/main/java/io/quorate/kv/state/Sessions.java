@@ -5,6 +5,7 @@ import io.quorate.kv.KvCommand;
 import io.quorate.kv.KvError;
 import io.quorate.kv.KvOperationCodec;
 import io.quorate.kv.KvOutcome;
+import io.quorate.kv.KvView;
 import io.quorate.kv.SessionCall;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -81,28 +82,57 @@ final class Sessions {
         return sessions.size();
     }
 
-    /** Starts again without sessions, at the time of a store. */
-    void reset(long newNowMillis) {
+    /** Starts again with the sessions of a stored state, at its time. */
+    void load(KvView view, long storedMillis) {
         sessions.clear();
         deadlines.clear();
-        nowMillis = newNowMillis;
+        nowMillis = storedMillis;
+        if (StateRecords.exist(view)) {
+            StateRecords.forEach(
+                    view, Layout.SESSIONS, (key, value) -> load(Layout.number(key, 0), value));
+            StateRecords.forEach(
+                    view,
+                    Layout.OUTCOMES,
+                    (key, value) ->
+                            addOutcome(
+                                    Layout.number(key, 0), Layout.number(key, Long.BYTES), value));
+        }
     }
 
-    /** Adds a session from the store. */
-    void load(long id, Bytes record) {
+    private void load(long id, Bytes record) {
         ByteBuffer in = record.asByteBuffer();
         Session session = new Session(id, in.getLong(), in.getLong());
         session.acknowledged = in.getLong();
-        sessions.put(id, session);
+        Invariant.check(
+                session.lastMillis <= nowMillis,
+                "session %d was last used after the group's time %d",
+                id,
+                nowMillis);
+        add(session);
+    }
+
+    private void add(Session session) {
+        Invariant.check(
+                !sessions.containsKey(session.id), "session %d is opened twice", session.id);
+        sessions.put(session.id, session);
         deadlines.add(session.deadline());
     }
 
-    /** Adds a stored outcome of a session that is known already. */
-    void loadOutcome(long id, long sequence, Bytes outcome) {
+    private void addOutcome(long id, long sequence, Bytes outcome) {
         Session session = sessions.get(id);
         if (session == null) {
             throw new IllegalStateException("the store holds an outcome without session " + id);
         }
+        Invariant.check(
+                sequence > session.acknowledged,
+                "session %d keeps the acknowledged outcome %d",
+                id,
+                sequence);
+        Invariant.check(
+                !session.outcomes.containsKey(sequence),
+                "session %d has executed command %d twice",
+                id,
+                sequence);
         session.outcomes.put(
                 sequence, outcome.size() > IN_MEMORY_BYTES_MAX ? Bytes.EMPTY : outcome);
     }
@@ -135,8 +165,7 @@ final class Sessions {
                     new KvError.TooMany("sessions", sessions.size() + 1, SESSIONS_MAX));
         }
         Session session = new Session(id, leaseMillis, nowMillis);
-        sessions.put(id, session);
-        deadlines.add(session.deadline());
+        add(session);
         changes.put(Layout.session(id), session.encode());
         return new KvOutcome.Done(id);
     }
@@ -197,7 +226,7 @@ final class Sessions {
         Session session = sessions.get(call.session());
         if (session != null) {
             Bytes encoded = KvOperationCodec.encode(outcome);
-            loadOutcome(session.id, call.sequence(), encoded);
+            addOutcome(session.id, call.sequence(), encoded);
             changes.putReadable(Layout.outcome(session.id, call.sequence()), encoded);
         }
     }

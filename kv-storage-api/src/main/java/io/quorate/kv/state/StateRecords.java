@@ -105,7 +105,7 @@ final class StateRecords {
      *
      * @throws IllegalStateException if it was not
      */
-    static void requireOurs(KvView view, TreeMap<String, Long> families) {
+    static void requireVersioned(KvView view, TreeMap<String, Long> families) {
         TreeMap<String, Long> others = new TreeMap<>();
         for (String name : view.columnFamilies()) {
             if (!ColumnFamilies.isHidden(name)) {

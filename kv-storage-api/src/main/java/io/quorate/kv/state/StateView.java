@@ -17,6 +17,14 @@ import java.util.Optional;
  */
 record StateView(KvView store, PackedMeta meta, Window window) implements StateReader {
 
+    StateView {
+        Invariant.check(
+                window.droppedThrough() <= meta.common().oldest(),
+                "the window begins above version %d, but version %d is readable",
+                window.droppedThrough(),
+                meta.common().oldest());
+    }
+
     /** A view with a window of its own, which is read from the store. */
     static StateView load(KvView store) {
         return new StateView(store, StateRecords.packedMeta(store), Window.load(store));

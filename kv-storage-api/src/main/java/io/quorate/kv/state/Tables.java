@@ -25,13 +25,24 @@ final class Tables {
         nextDeadlines.clear();
         for (String family : view.columnFamilies()) {
             if (StoredTable.isTable(family)) {
-                note(family, view.get(family, TableSummary.KEY));
+                track(family, view.get(family, TableSummary.KEY));
             }
         }
     }
 
-    private void note(String table, Optional<Bytes> summary) {
-        nextDeadlines.put(table, TableSummary.decode(summary).nextDeadline());
+    private void track(String table, Optional<Bytes> stored) {
+        TableSummary summary = TableSummary.decode(stored);
+        Invariant.check(
+                0 <= summary.withDeadline() && summary.withDeadline() <= summary.size(),
+                "a table of %d keys counts %d with a deadline",
+                summary.size(),
+                summary.withDeadline());
+        Invariant.check(
+                (summary.withDeadline() == 0) == (summary.nextDeadline() == Keyspace.NEVER),
+                "a table with %d deadlines has the next one at %d",
+                summary.withDeadline(),
+                summary.nextDeadline());
+        nextDeadlines.put(table, summary.nextDeadline());
     }
 
     /** Whether a key of the column family with this incarnation ever had a deadline. */
@@ -91,7 +102,7 @@ final class Tables {
         overlay.values().forEach((key, value) -> changes.write(table, key, value));
         Optional<Bytes> summary = overlay.values().get(TableSummary.KEY);
         if (summary != null) {
-            note(table, summary);
+            track(table, summary);
         }
     }
 

@@ -211,7 +211,7 @@ final class Transactions {
         }
         return unknownFamily(transaction.writeConflicts())
                 .or(() -> unknownFamily(transaction.reads()))
-                .or(() -> verdict(version, transaction));
+                .or(() -> conflict(version, transaction));
     }
 
     private Optional<KvError> unknownFamily(List<KeyRange> ranges) {
@@ -223,7 +223,7 @@ final class Transactions {
         return Optional.empty();
     }
 
-    private Optional<KvError> verdict(long version, Transaction transaction) {
+    private Optional<KvError> conflict(long version, Transaction transaction) {
         if (transaction.readVersion().isEmpty()) {
             return Optional.empty();
         }
@@ -239,6 +239,11 @@ final class Transactions {
         }
         for (KeyRange range : transaction.reads()) {
             long newest = history.newestIn(range, readVersion);
+            Invariant.check(
+                    newest < version,
+                    "the transaction of version %d sees a write of version %d",
+                    version,
+                    newest);
             if (newest > readVersion) {
                 return Optional.of(new KvError.Conflict(readVersion, newest));
             }

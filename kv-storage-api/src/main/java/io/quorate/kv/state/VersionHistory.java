@@ -89,23 +89,47 @@ final class VersionHistory {
 
     /** Starts again with the history of a store. */
     void load(KvView view) {
-        Meta meta = StateRecords.meta(view);
-        oldest = meta.oldest();
+        PackedMeta meta = StateRecords.packedMeta(view);
+        oldest = meta.common().oldest();
         oldestStored = oldest;
-        upgraded = meta.isUpgraded();
+        upgraded = meta.common().isUpgraded();
+        Invariant.check(
+                oldest <= view.position(),
+                "the oldest readable version %d is above the stored position %d",
+                oldest,
+                view.position());
+        Invariant.check(
+                !meta.hasDeferred() || defersWrites(),
+                "the state has deferred writes since version %d, but its store does not defer writes",
+                meta.firstDeferred());
         kept = new KeptVersions();
         expired.clear();
         ranges.clear();
-        writer.load(view, this::load);
-        window = Window.load(view);
+        writer.reset(meta);
+        window = StateRecords.exist(view) ? loadVersions(view, meta) : Window.above(oldest);
     }
 
-    private void load(HistoryRecord record, long version) {
-        if (version > oldest) {
-            keep(version, record);
-        } else {
-            expired.add(version);
+    /** Decodes each stored version once, and returns the window of the readable ones. */
+    private Window loadVersions(KvView view, PackedMeta meta) {
+        Window loaded = Window.above(oldest);
+        HistoryCursor stored = new HistoryCursor(view, meta.deletedThrough());
+        while (stored.next()) {
+            long version = stored.version();
+            Invariant.check(
+                    version <= view.position(),
+                    "the store has the history of version %d, but is at position %d",
+                    version,
+                    view.position());
+            HistoryRecord record = stored.record();
+            writer.load(stored, record);
+            if (version > oldest) {
+                keep(version, record);
+                loaded = loaded.add(version, record, stored.kind(meta), stored.images());
+            } else {
+                expired.add(version);
+            }
         }
+        return loaded;
     }
 
     private void keep(long version, HistoryRecord record) {
@@ -117,6 +141,11 @@ final class VersionHistory {
 
     /** Adds the writes of the newest version, with images as in a {@link HistoryPack.Version}. */
     void add(long version, HistoryRecord record, List<Bytes> images, Changes changes) {
+        Invariant.check(
+                version > oldest,
+                "version %d is added, but only those above %d are kept",
+                version,
+                oldest);
         Write.Kind kind = writer.add(version, record, images, defersWrites(), changes);
         Window longer = window.add(version, record, kind, images);
         if (longer != window) {
@@ -127,6 +156,11 @@ final class VersionHistory {
 
     /** The newest version that wrote into a range, if that is above {@code readVersion}. */
     long newestIn(KeyRange range, long readVersion) {
+        Invariant.check(
+                readVersion >= oldest,
+                "conflicts since version %d are checked, but the history begins above %d",
+                readVersion,
+                oldest);
         if (range.isEmpty()) {
             return 0;
         }
@@ -149,6 +183,11 @@ final class VersionHistory {
 
     /** Moves the window up to {@code version}, and deletes history below it. */
     void advance(long version, Changes changes) {
+        Invariant.check(
+                version > oldest,
+                "version %d is applied, but the oldest readable one is %d",
+                version,
+                oldest);
         long weight = kept.weight();
         oldest = Math.max(oldest, version - bounds.versionsMax());
         while (kept.size() > 0 && (kept.first() <= oldest || kept.weight() > bounds.bytesMax())) {
@@ -205,6 +244,10 @@ final class VersionHistory {
 
     /** Ends a batch of commands, at the group's time. */
     void finish(long nowMillis, boolean hasPrograms, Changes changes) {
+        Invariant.check(
+                !upgraded || expired.isEmpty(),
+                "an upgraded state still stores %d expired versions",
+                expired.size());
         if (defersWrites()) {
             window.forEachAbove(oldestStored, write -> storeIfExpired(write, changes));
         }

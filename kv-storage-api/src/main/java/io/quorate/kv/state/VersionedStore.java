@@ -13,12 +13,10 @@ import io.quorate.kv.KvException;
 import io.quorate.kv.KvOutcome;
 import io.quorate.kv.KvStatistics;
 import io.quorate.kv.KvStore;
-import io.quorate.kv.KvView;
 import io.quorate.kv.PositionedCommand;
 import io.quorate.kv.ProgramId;
 import io.quorate.kv.RangeQuery;
 import io.quorate.kv.RangeResult;
-import io.quorate.kv.SessionCall;
 import io.quorate.kv.StateDigest;
 import io.quorate.kv.StoreSize;
 import io.quorate.kv.program.Programs;
@@ -63,25 +61,10 @@ public final class VersionedStore {
     private static final System.Logger LOG = System.getLogger(VersionedStore.class.getName());
 
     private final KvStore store;
-    private final VersionHistory history;
-    private final Sessions sessions = new Sessions();
-    private final Transactions transactions;
-    private final ProgramState programs;
-    private final Families families = new Families();
+    private final StateWriter writer;
     private final Queries queries;
-    private volatile KvStatistics stats;
-    private volatile int outdated;
-
-    private volatile boolean upgraded;
+    private final ProgramState programs;
     private volatile DeferredSize deferredSize = DeferredSize.NONE;
-
-    private long committed;
-    private long aborted;
-
-    /** False while the memory may be ahead of the store. */
-    private boolean whole = true;
-
-    private boolean established;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
     /**
@@ -101,42 +84,9 @@ public final class VersionedStore {
     /** The same with the given programs. */
     public VersionedStore(KvStore store, KeptWindow window, Programs available) {
         this.store = store;
-        this.history = new VersionHistory(window, families, store);
-        this.queries = new Queries(store, history, families);
-        Tables tables = new Tables();
-        this.transactions = new Transactions(history, tables, families);
-        this.programs = new ProgramState(queries, available, tables, transactions);
-        load();
-        this.stats = statsOfNow();
-    }
-
-    private void load() {
-        store.read(
-                view -> {
-                    Meta meta = StateRecords.meta(view);
-                    families.reset(StateRecords.families(view));
-                    StateRecords.requireOurs(view, StateRecords.families(view));
-                    established = StateRecords.exist(view);
-                    history.load(view);
-                    sessions.reset(meta.nowMillis());
-                    programs.load(view);
-                    programs.publish(meta.nowMillis());
-                    if (established) {
-                        loadSessions(view);
-                    }
-                    return meta;
-                });
-    }
-
-    private void loadSessions(KvView view) {
-        StateRecords.forEach(
-                view, Layout.SESSIONS, (key, value) -> sessions.load(Layout.number(key, 0), value));
-        StateRecords.forEach(
-                view,
-                Layout.OUTCOMES,
-                (key, value) ->
-                        sessions.loadOutcome(
-                                Layout.number(key, 0), Layout.number(key, Long.BYTES), value));
+        this.writer = new StateWriter(store, window, available);
+        this.queries = writer.queries();
+        this.programs = writer.programs();
     }
 
     /** The programs and deadlines. */
@@ -173,179 +123,41 @@ public final class VersionedStore {
     }
 
     private List<KvOutcome> apply(List<PositionedCommand> commands, long stepBytes) {
-        requireWhole();
-        requireIncreasing(commands);
-        commands.forEach(programs::requireAvailable);
+        writer.requireApplicable(commands);
         List<KvOutcome> outcomes = new ArrayList<>(commands.size());
         Iterator<PositionedCommand> rest = commands.iterator();
         while (rest.hasNext()) {
-            applyStep(rest, stepBytes, outcomes);
+            writer.applyStep(rest, stepBytes, outcomes);
+            notifyListeners();
         }
         return outcomes;
-    }
-
-    private void applyStep(
-            Iterator<PositionedCommand> rest, long stepBytes, List<KvOutcome> outcomes) {
-        whole = false;
-        Changes changes = new Changes(store, families, history);
-        while (rest.hasNext() && changes.heldBytes() < stepBytes) {
-            PositionedCommand command = rest.next();
-            changes.moveTo(command.position());
-            establish(changes);
-            outcomes.add(apply(command.position(), command.command(), changes));
-        }
-        history.finish(sessions.nowMillis(), !programs.used().isEmpty(), changes);
-        store(changes);
-        history.stored();
-        programs.publish(sessions.nowMillis());
-        whole = true;
-        stats = statsOfNow();
-        tellListeners();
-    }
-
-    private void requireWhole() {
-        if (!whole) {
-            throw new IllegalStateException(
-                    "the store failed; nothing is applied until it is opened again");
-        }
-    }
-
-    private void requireIncreasing(List<PositionedCommand> commands) {
-        long last = store.appliedPosition();
-        for (PositionedCommand command : commands) {
-            if (command.position() <= last) {
-                throw new IllegalArgumentException(
-                        "position " + command.position() + " is not above " + last);
-            }
-            last = command.position();
-        }
-    }
-
-    private void establish(Changes changes) {
-        if (!established) {
-            established = true;
-            changes.createFamily(Layout.FAMILY);
-        }
-    }
-
-    private KvOutcome apply(long version, KvCommand command, Changes changes) {
-        history.advance(version, changes);
-        sessions.advance(command.timeMillis(), changes);
-        Performer performer = new Performer(version, changes);
-        if (command.session().isEmpty()) {
-            return command.action().dispatch(performer);
-        }
-        SessionCall call = command.session().get();
-        Optional<KvOutcome> known = sessions.begin(call, changes);
-        if (known.isPresent()) {
-            return known.get();
-        }
-        KvOutcome outcome = command.action().dispatch(performer);
-        sessions.finish(call, outcome, changes);
-        return outcome;
-    }
-
-    /** Performs the action of a command at its version. */
-    private final class Performer implements KvCommand.Action.Handler<KvOutcome> {
-        private final long version;
-        private final Changes changes;
-
-        Performer(long version, Changes changes) {
-            this.version = version;
-            this.changes = changes;
-        }
-
-        @Override
-        public KvOutcome onWrite(KvCommand.Write write) {
-            return transactions.write(version, write.operation(), changes);
-        }
-
-        @Override
-        public KvOutcome onCommit(KvCommand.Commit commit) {
-            KvOutcome outcome = transactions.commit(version, commit.transaction(), changes);
-            if (outcome instanceof KvOutcome.Done) {
-                committed++;
-            } else {
-                aborted++;
-            }
-            return outcome;
-        }
-
-        @Override
-        public KvOutcome onOpenSession(KvCommand.OpenSession open) {
-            return sessions.open(version, open.leaseMillis(), changes);
-        }
-
-        @Override
-        public KvOutcome onEndSession(KvCommand.EndSession end) {
-            sessions.end(end.session(), changes);
-            return new KvOutcome.Done(version);
-        }
-
-        @Override
-        public KvOutcome onRun(KvCommand.Run run) {
-            if (run.program().equals(UPGRADE)) {
-                history.upgrade(changes);
-                return new KvOutcome.Done(version);
-            }
-            return programs.run(version, run, sessions.nowMillis(), changes);
-        }
-
-        @Override
-        public KvOutcome onTick(KvCommand.Tick tick) {
-            return programs.tick(version, sessions.nowMillis(), changes);
-        }
-    }
-
-    private void store(Changes changes) {
-        for (KvOutcome outcome : store.apply(changes.operations())) {
-            if (outcome instanceof KvOutcome.Rejected rejected) {
-                throw new IllegalStateException(
-                        "the store rejects what was checked: " + rejected.error().message());
-            }
-        }
-    }
-
-    private KvStatistics statsOfNow() {
-        outdated = history.outdated();
-        upgraded = history.isUpgraded();
-        return new KvStatistics(
-                store.appliedPosition(),
-                history.oldest(),
-                history.size(),
-                history.keptWeight(),
-                history.writes(),
-                sessions.size(),
-                sessions.nowMillis(),
-                StoreSize.NONE,
-                committed,
-                aborted);
     }
 
     /**
      * The number of unreadable versions that are still stored. Each command deletes a few of them.
      */
     public int outdated() {
-        return outdated;
+        return writer.outdated();
     }
 
     /** Whether the {@link #UPGRADE} was applied. */
     public boolean isUpgraded() {
-        return upgraded;
+        return writer.isUpgraded();
     }
 
     /** The group's time, in milliseconds since 1970; 0 if no command was applied. */
     public long timeMillis() {
-        return stats.timeMillis();
+        return writer.statistics().timeMillis();
     }
 
     /** Figures about the state, as of the last {@link #apply}; its size as of now. */
     public KvStatistics stats() {
-        StoreSize size = upgraded ? sizeOf(this::deferredSize) : StoreSize.NONE;
+        StoreSize size = isUpgraded() ? sizeOf(this::deferredSize) : StoreSize.NONE;
         for (String family : columnFamilies()) {
             size = size.plus(sizeOf(() -> store.size(family)));
         }
-        return stats.withSize(new StoreSize(Math.max(0, size.keys()), Math.max(0, size.bytes())));
+        return writer.statistics()
+                .withSize(new StoreSize(Math.max(0, size.keys()), Math.max(0, size.bytes())));
     }
 
     private StoreSize deferredSize() {
@@ -470,25 +282,12 @@ public final class VersionedStore {
 
     /** As {@link KvStore#restore}. */
     public void restore(long position, InputStream in) throws IOException {
-        requireWhole();
-        queries.restoreBegins();
-        try {
-            store.restore(position, in);
-        } catch (IOException | RuntimeException e) {
-            queries.restoreEnded();
-            throw e;
-        }
-        queries.restored();
-        whole = false;
-        load();
-        queries.restoreEnded();
-        whole = true;
-        stats = statsOfNow();
-        tellListeners();
+        writer.restore(position, in);
+        notifyListeners();
     }
 
     /** The state is applied already: a listener that fails changes nothing. */
-    private void tellListeners() {
+    private void notifyListeners() {
         for (Runnable listener : listeners) {
             try {
                 listener.run();

@@ -6,7 +6,9 @@ import io.quorate.kv.KvView;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,10 +33,15 @@ final class Window {
         this.droppedThrough = droppedThrough;
     }
 
-    /** The window of a stored state. */
+    /** An empty window, for the writes above a version. */
+    static Window above(long version) {
+        return new Window(List.of(), version);
+    }
+
+    /** Reads the window of a stored state. */
     static Window load(KvView view) {
         PackedMeta meta = StateRecords.packedMeta(view);
-        Window window = new Window(List.of(), meta.common().oldest());
+        Window window = above(meta.common().oldest());
         if (StateRecords.exist(view)) {
             HistoryCursor stored = new HistoryCursor(view, meta.common().oldest());
             while (stored.next()) {
@@ -55,6 +62,16 @@ final class Window {
      * @param images one for each key; ignored for {@link Write.Kind#UNPACKED}
      */
     Window add(long version, HistoryRecord record, Write.Kind kind, List<Bytes> images) {
+        Invariant.check(
+                version > lastVersion(),
+                "version %d is added to a window that ends at %d",
+                version,
+                lastVersion());
+        Invariant.check(
+                kind == Write.Kind.UNPACKED || images.size() == record.keys().size(),
+                "%d keys come with %d images",
+                record.keys().size(),
+                images.size());
         Window window = this;
         for (int i = 0; i < record.keys().size(); i++) {
             window =
@@ -65,6 +82,12 @@ final class Window {
                             kind == Write.Kind.UNPACKED ? Bytes.EMPTY : images.get(i));
         }
         return window;
+    }
+
+    private long lastVersion() {
+        return segments.isEmpty()
+                ? droppedThrough
+                : segments.get(segments.size() - 1).lastVersion();
     }
 
     private Window add(
@@ -89,6 +112,11 @@ final class Window {
      * readers that have just opened a view of the store.
      */
     Window dropThrough(long version) {
+        Invariant.check(
+                version >= droppedThrough,
+                "the window cannot move back to version %d from %d",
+                version,
+                droppedThrough);
         int dropped = 0;
         while (dropped + 1 < segments.size()
                 && segments.get(dropped + 1).lastVersion() <= version) {
@@ -136,6 +164,16 @@ final class Window {
             }
         }
         return null;
+    }
+
+    /**
+     * The value of a key at a version whose writes are deferred: that of its newest write up to the
+     * version if that write is deferred, and otherwise the one in the store.
+     */
+    Optional<Bytes> valueAt(
+            long version, long incarnation, Bytes key, Supplier<Optional<Bytes>> stored) {
+        Write newest = newestThrough(version, incarnation, key);
+        return newest != null && newest.isDeferred() ? newest.value() : stored.get();
     }
 
     /** The first write of a key within two versions that has a packed before-image, or null. */

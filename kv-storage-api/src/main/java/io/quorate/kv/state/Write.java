@@ -45,6 +45,8 @@ record Write(Segment segment, int index) {
 
     /** The value in the image, as a copy that a caller may keep. */
     Optional<Bytes> value() {
+        Invariant.check(
+                isDeferred(), "the window does not hold the new value of version %d", version());
         return Layout.valueOf(image()).map(shared -> Bytes.wrap(shared.toByteArray()));
     }
 }

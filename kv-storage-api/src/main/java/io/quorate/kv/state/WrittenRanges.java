@@ -31,6 +31,10 @@ final class WrittenRanges {
         if (range.isEmpty()) {
             return;
         }
+        Invariant.check(
+                version > NEVER && (byAge.isEmpty() || byAge.getLast().version() <= version),
+                "a range of version %d is added out of order",
+                version);
         TreeMap<Bytes, Long> family =
                 borders.computeIfAbsent(range.columnFamily(), name -> new TreeMap<>());
         long behind = range.end().map(end -> versionAt(family, end)).orElse(NEVER);

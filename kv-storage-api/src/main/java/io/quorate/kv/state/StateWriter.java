@@ -1,0 +1,269 @@
+package io.quorate.kv.state;
+
+import io.quorate.kv.KvCommand;
+import io.quorate.kv.KvOutcome;
+import io.quorate.kv.KvStatistics;
+import io.quorate.kv.KvStore;
+import io.quorate.kv.KvView;
+import io.quorate.kv.PositionedCommand;
+import io.quorate.kv.SessionCall;
+import io.quorate.kv.StoreSize;
+import io.quorate.kv.program.Programs;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The write side of a {@link VersionedStore}: executes commands, stores their changes, and keeps
+ * the in-memory part of the state in step with the store.
+ *
+ * <p>Only the applying thread calls the methods that change the state. Any thread may call the
+ * accessors.
+ */
+final class StateWriter {
+
+    private final KvStore store;
+    private final Families families = new Families();
+    private final Sessions sessions = new Sessions();
+    private final VersionHistory history;
+    private final Transactions transactions;
+    private final ProgramState programs;
+    private final Queries queries;
+
+    private volatile KvStatistics statistics;
+    private volatile int outdated;
+    private volatile boolean upgraded;
+    private long committed;
+    private long aborted;
+
+    /** False while the memory may be ahead of the store. It stays false after a failure. */
+    private boolean isInSync = true;
+
+    /** Whether {@link Layout#FAMILY} exists. The first command creates it. */
+    private boolean hasStateFamily;
+
+    /** Loads the state of a store. */
+    StateWriter(KvStore store, KeptWindow window, Programs available) {
+        this.store = store;
+        this.history = new VersionHistory(window, families, store);
+        this.queries = new Queries(store, history, families);
+        Tables tables = new Tables();
+        this.transactions = new Transactions(history, tables, families);
+        this.programs = new ProgramState(queries, available, tables, transactions);
+        store.read(this::load);
+        publishStatistics();
+    }
+
+    private Meta load(KvView view) {
+        Meta meta = StateRecords.meta(view);
+        TreeMap<String, Long> stored = StateRecords.families(view);
+        families.reset(stored);
+        StateRecords.requireVersioned(view, stored);
+        hasStateFamily = StateRecords.exist(view);
+        history.load(view);
+        sessions.load(view, meta.nowMillis());
+        programs.load(view);
+        programs.publish(meta.nowMillis());
+        return meta;
+    }
+
+    /** Checks a whole batch before any of it is applied; see {@link VersionedStore#apply}. */
+    void requireApplicable(List<PositionedCommand> commands) {
+        requireInSync();
+        long last = store.appliedPosition();
+        for (PositionedCommand command : commands) {
+            if (command.position() <= last) {
+                throw new IllegalArgumentException(
+                        "position " + command.position() + " is not above " + last);
+            }
+            last = command.position();
+        }
+        commands.forEach(programs::requireAvailable);
+    }
+
+    private void requireInSync() {
+        if (!isInSync) {
+            throw new IllegalStateException(
+                    "the store failed; nothing is applied until it is opened again");
+        }
+    }
+
+    /**
+     * Executes commands until their changes reach {@code stepBytes}, and stores these changes
+     * atomically.
+     *
+     * @param outcomes receives one outcome for each command that was taken
+     */
+    void applyStep(Iterator<PositionedCommand> commands, long stepBytes, List<KvOutcome> outcomes) {
+        isInSync = false;
+        Changes changes = new Changes(store, families, history);
+        while (commands.hasNext() && changes.heldBytes() < stepBytes) {
+            PositionedCommand command = commands.next();
+            changes.moveTo(command.position());
+            if (!hasStateFamily) {
+                hasStateFamily = true;
+                changes.createFamily(Layout.FAMILY);
+            }
+            outcomes.add(execute(command.position(), command.command(), changes));
+        }
+        history.finish(sessions.nowMillis(), !programs.used().isEmpty(), changes);
+        store(changes);
+        history.stored();
+        programs.publish(sessions.nowMillis());
+        isInSync = true;
+        publishStatistics();
+    }
+
+    private KvOutcome execute(long version, KvCommand command, Changes changes) {
+        history.advance(version, changes);
+        sessions.advance(command.timeMillis(), changes);
+        Execution execution = new Execution(version, changes);
+        if (command.session().isEmpty()) {
+            return command.action().dispatch(execution);
+        }
+        SessionCall call = command.session().get();
+        Optional<KvOutcome> known = sessions.begin(call, changes);
+        if (known.isPresent()) {
+            return known.get();
+        }
+        KvOutcome outcome = command.action().dispatch(execution);
+        sessions.finish(call, outcome, changes);
+        return outcome;
+    }
+
+    /** Executes the action of a command at its version. */
+    private final class Execution implements KvCommand.Action.Handler<KvOutcome> {
+        private final long version;
+        private final Changes changes;
+
+        Execution(long version, Changes changes) {
+            this.version = version;
+            this.changes = changes;
+        }
+
+        @Override
+        public KvOutcome onWrite(KvCommand.Write write) {
+            return transactions.write(version, write.operation(), changes);
+        }
+
+        @Override
+        public KvOutcome onCommit(KvCommand.Commit commit) {
+            KvOutcome outcome = transactions.commit(version, commit.transaction(), changes);
+            if (outcome instanceof KvOutcome.Done) {
+                committed++;
+            } else {
+                aborted++;
+            }
+            return outcome;
+        }
+
+        @Override
+        public KvOutcome onOpenSession(KvCommand.OpenSession open) {
+            return sessions.open(version, open.leaseMillis(), changes);
+        }
+
+        @Override
+        public KvOutcome onEndSession(KvCommand.EndSession end) {
+            sessions.end(end.session(), changes);
+            return new KvOutcome.Done(version);
+        }
+
+        @Override
+        public KvOutcome onRun(KvCommand.Run run) {
+            if (run.program().equals(VersionedStore.UPGRADE)) {
+                history.upgrade(changes);
+                return new KvOutcome.Done(version);
+            }
+            return programs.run(version, run, sessions.nowMillis(), changes);
+        }
+
+        @Override
+        public KvOutcome onTick(KvCommand.Tick tick) {
+            return programs.expire(version, sessions.nowMillis(), changes);
+        }
+    }
+
+    private void store(Changes changes) {
+        List<KvOutcome> outcomes = store.apply(changes.operations());
+        Invariant.check(
+                outcomes.size() == changes.operations().size(),
+                "the store returns %d outcomes for %d operations",
+                outcomes.size(),
+                changes.operations().size());
+        for (KvOutcome outcome : outcomes) {
+            if (outcome instanceof KvOutcome.Rejected rejected) {
+                throw new IllegalStateException(
+                        "the store rejects an operation that was checked: "
+                                + rejected.error().message());
+            }
+        }
+        checkStoredPosition(changes.position());
+    }
+
+    private void checkStoredPosition(long expected) {
+        long stored = store.appliedPosition();
+        Invariant.check(
+                stored == expected, "the store is at position %d instead of %d", stored, expected);
+    }
+
+    /** As {@link KvStore#restore}. */
+    void restore(long position, InputStream in) throws IOException {
+        requireInSync();
+        queries.restoreBegins();
+        try {
+            store.restore(position, in);
+        } catch (IOException | RuntimeException e) {
+            queries.restoreEnded();
+            throw e;
+        }
+        queries.restored();
+        isInSync = false;
+        checkStoredPosition(position);
+        store.read(this::load);
+        queries.restoreEnded();
+        isInSync = true;
+        publishStatistics();
+    }
+
+    private void publishStatistics() {
+        outdated = history.outdated();
+        upgraded = history.isUpgraded();
+        statistics =
+                new KvStatistics(
+                        store.appliedPosition(),
+                        history.oldest(),
+                        history.size(),
+                        history.keptWeight(),
+                        history.writes(),
+                        sessions.size(),
+                        sessions.nowMillis(),
+                        StoreSize.NONE,
+                        committed,
+                        aborted);
+    }
+
+    Queries queries() {
+        return queries;
+    }
+
+    ProgramState programs() {
+        return programs;
+    }
+
+    /** The statistics as of the last step, without the size of the store. */
+    KvStatistics statistics() {
+        return statistics;
+    }
+
+    /** As {@link VersionedStore#outdated}. */
+    int outdated() {
+        return outdated;
+    }
+
+    boolean isUpgraded() {
+        return upgraded;
+    }
+}
