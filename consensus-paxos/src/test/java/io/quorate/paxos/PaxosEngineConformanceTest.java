@@ -7,6 +7,11 @@ import io.quorate.testkit.engine.EngineWorld;
 class PaxosEngineConformanceTest extends EngineTck {
 
     @Override
+    protected boolean runsOptionalChecks() {
+        return true;
+    }
+
+    @Override
     protected EngineWorld world() {
         return new PaxosWorld("memory");
     }

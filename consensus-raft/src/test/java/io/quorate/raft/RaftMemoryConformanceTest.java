@@ -8,6 +8,11 @@ import java.util.Map;
 /** Raft does what every engine must do, on the storage called {@code memory}. */
 class RaftMemoryConformanceTest extends EngineTck {
 
+    @Override
+    protected boolean runsOptionalChecks() {
+        return true;
+    }
+
     static final Map<String, String> QUICK =
             Map.of(
                     "heartbeat_interval", "50ms",

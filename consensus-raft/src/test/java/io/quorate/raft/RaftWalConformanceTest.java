@@ -8,6 +8,11 @@ import io.quorate.testkit.engine.InMemoryWorld;
 class RaftWalConformanceTest extends EngineTck {
 
     @Override
+    protected boolean runsOptionalChecks() {
+        return true;
+    }
+
+    @Override
     protected EngineWorld world() {
         return new InMemoryWorld(new RaftEngineProvider(), RaftMemoryConformanceTest.QUICK, "wal");
     }

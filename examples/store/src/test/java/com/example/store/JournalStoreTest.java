@@ -10,4 +10,9 @@ class JournalStoreTest extends KvStoreTck {
     protected KvStoreProvider provider() {
         return new JournalStoreProvider();
     }
+
+    @Override
+    protected boolean runsOptionalChecks() {
+        return true;
+    }
 }

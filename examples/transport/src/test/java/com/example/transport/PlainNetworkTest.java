@@ -7,6 +7,11 @@ import io.quorate.testkit.transport.NetworkTck;
 class PlainNetworkTest extends NetworkTck {
 
     @Override
+    protected boolean runsOptionalChecks() {
+        return true;
+    }
+
+    @Override
     protected TransportProvider provider() {
         return new PlainTransportProvider();
     }

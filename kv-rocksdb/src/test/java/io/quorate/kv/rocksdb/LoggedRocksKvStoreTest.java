@@ -8,6 +8,11 @@ import java.util.Map;
 final class LoggedRocksKvStoreTest extends KvStoreTck {
 
     @Override
+    protected boolean runsOptionalChecks() {
+        return true;
+    }
+
+    @Override
     protected KvStoreProvider provider() {
         return new RocksKvStoreProvider();
     }

@@ -7,6 +7,11 @@ import io.quorate.testkit.kv.KvStoreTck;
 final class RocksKvStoreTest extends KvStoreTck {
 
     @Override
+    protected boolean runsOptionalChecks() {
+        return true;
+    }
+
+    @Override
     protected KvStoreProvider provider() {
         return new RocksKvStoreProvider();
     }

@@ -4,6 +4,12 @@ import io.quorate.kv.protocol.KvProtocol;
 import io.quorate.testkit.client.KvSessionTck;
 
 class ThriftKvSessionTest extends KvSessionTck {
+
+    @Override
+    protected boolean runsOptionalChecks() {
+        return true;
+    }
+
     @Override
     protected KvProtocol protocol() {
         return new ThriftKvProtocol();

@@ -8,16 +8,10 @@ import io.quorate.kv.OutcomeUnknownException;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.client.KvClientException;
-import io.quorate.kv.protocol.KvProtocol;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import org.assertj.core.api.AbstractThrowableAssert;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -30,7 +24,7 @@ import org.junit.jupiter.api.Timeout;
  * run it as a test.
  */
 @Timeout(60)
-public abstract class KvClientTck {
+public abstract class KvClientTck extends KvClientFixture {
 
     private static final Duration LONG = Duration.ofSeconds(50);
 
@@ -44,9 +38,6 @@ public abstract class KvClientTck {
 
     private FakeNode first;
     private FakeNode second;
-
-    /** The client under test. */
-    protected abstract KvProtocol protocol();
 
     @BeforeEach
     void start() {
@@ -205,7 +196,7 @@ public abstract class KvClientTck {
     void writeThatNeverLeftIsNotUnknownWhenTimeIsUp() throws Exception {
         try (KvClient client = client(SHORT, NOBODY)) {
             assertFailure(put(client), KvClientException.class)
-                    .hasMessageContaining("did not answer");
+                    .satisfies(mentions("did not answer"));
         }
     }
 
@@ -285,43 +276,16 @@ public abstract class KvClientTck {
         client.close();
         assertFailure(put, OutcomeUnknownException.class);
         assertFailure(read, KvClientException.class);
-        assertFailure(put(client), KvClientException.class).hasMessage("the client is closed");
-    }
-
-    private KvClient client(Duration timeout, String... endpoints) {
-        return KvClient.create(
-                new KvClientConfig(List.of(endpoints), timeout, true).over(protocol().name()));
+        assertFailure(put(client), KvClientException.class)
+                .satisfies(hasExactly("the client is closed"));
     }
 
     private static CompletableFuture<Long> put(KvClient client) {
         return client.put("default", Bytes.utf8("k"), Bytes.utf8("v"));
     }
 
-    private static <T> T get(CompletableFuture<T> future) throws Exception {
-        return future.get(30, TimeUnit.SECONDS);
-    }
-
-    private static Throwable failureOf(CompletableFuture<?> future) {
-        try {
-            Object value = future.get(30, TimeUnit.SECONDS);
-            throw new AssertionError("it succeeded with " + value);
-        } catch (ExecutionException e) {
-            return Objects.requireNonNull(e.getCause());
-        } catch (InterruptedException | java.util.concurrent.TimeoutException e) {
-            throw new AssertionError("it did not end", e);
-        }
-    }
-
     private static AbstractThrowableAssert<?, ? extends Throwable> assertFailure(
             CompletableFuture<?> future, Class<? extends Throwable> type) {
         return assertThat(failureOf(future)).isInstanceOf(type);
-    }
-
-    private static void await(BooleanSupplier condition) {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).as("waited in vain").isLessThan(deadline);
-            LockSupport.parkNanos(5_000_000);
-        }
     }
 }

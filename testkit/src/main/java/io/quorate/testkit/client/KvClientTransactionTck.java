@@ -10,20 +10,15 @@ import io.quorate.kv.OutcomeUnknownException;
 import io.quorate.kv.RangeQuery;
 import io.quorate.kv.client.Committed;
 import io.quorate.kv.client.KvClient;
-import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.client.KvClientException;
 import io.quorate.kv.client.KvTransaction;
 import io.quorate.kv.client.RetryLimit;
-import io.quorate.kv.protocol.KvProtocol;
 import io.quorate.kv.v1.Commit;
 import io.quorate.kv.v1.WriteRequest;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -35,7 +30,7 @@ import org.junit.jupiter.api.Timeout;
  * run it as a test.
  */
 @Timeout(60)
-public abstract class KvClientTransactionTck {
+public abstract class KvClientTransactionTck extends KvClientFixture {
 
     private static final Bytes KEY = Bytes.utf8("k");
     private static final FakeNode.Answer CONFLICT = FakeNode.failure("CONFLICT", "written since");
@@ -43,16 +38,10 @@ public abstract class KvClientTransactionTck {
     private FakeNode node;
     private KvClient client;
 
-    /** The client under test. */
-    protected abstract KvProtocol protocol();
-
     @BeforeEach
     void start() {
         node = new FakeNode(protocol());
-        client =
-                KvClient.create(
-                        new KvClientConfig(List.of(node.address()), Duration.ofSeconds(30), true)
-                                .over(protocol().name()));
+        client = client(Duration.ofSeconds(30), node.address());
     }
 
     @AfterEach
@@ -113,7 +102,7 @@ public abstract class KvClientTransactionTck {
         assertThat(failureOf(transaction.range(RangeQuery.prefix("default", Bytes.EMPTY, 9))))
                 .isInstanceOf(KvException.class);
         assertThat(failureOf(transaction.snapshotGet("default", Bytes.utf8("log/9876543210"))))
-                .hasMessageContaining("versionstamp");
+                .satisfies(mentions("versionstamp"));
         assertThatThrownBy(() -> transaction.putStampedKey("default", KEY, KEY))
                 .isInstanceOf(KvException.class);
     }
@@ -159,9 +148,9 @@ public abstract class KvClientTransactionTck {
         assertThatThrownBy(() -> client.runNow(three, KvClientTransactionTck::write))
                 .isInstanceOfSatisfying(
                         KvClientException.class, e -> assertThat(e.isConflict()).isTrue())
-                .hasMessage("given up after attempt 3: written since");
+                .satisfies(hasExactly("given up after attempt 3: written since"));
         assertThat(failureOf(client.run(new RetryLimit(9, Duration.ZERO), t -> write(t))))
-                .hasMessage("given up after attempt 1: written since");
+                .satisfies(hasExactly("given up after attempt 1: written since"));
     }
 
     private static CompletableFuture<Integer> write(KvTransaction transaction) {
@@ -186,10 +175,7 @@ public abstract class KvClientTransactionTck {
                                             throw own;
                                         })))
                 .isSameAs(own);
-        KvClient hasty =
-                KvClient.create(
-                        new KvClientConfig(List.of(node.address()), Duration.ofSeconds(2), true)
-                                .over(protocol().name()));
+        KvClient hasty = client(Duration.ofSeconds(2), node.address());
         node.onWrites(FakeNode.done(5));
         node.always(FakeNode.DOUBT);
         try (hasty) {
@@ -204,9 +190,7 @@ public abstract class KvClientTransactionTck {
         node.onWrites(FakeNode.done(5));
         RetryLimit ever = new RetryLimit(Integer.MAX_VALUE, Duration.ofDays(1));
         CompletableFuture<?> run = client.run(ever, KvClientTransactionTck::write);
-        while (node.calls().get() < 5) {
-            Thread.onSpinWait();
-        }
+        await(() -> node.calls().get() >= 5);
         client.close();
         assertThat(failureOf(run)).isInstanceOf(KvClientException.class);
     }
@@ -221,19 +205,5 @@ public abstract class KvClientTransactionTck {
         assertThat(sent.getReadVersion()).isEqualTo(3);
         assertThat(sent.getReadsCount()).isEqualTo(1);
         assertThat(sent.getWriteConflictsCount()).isEqualTo(1);
-    }
-
-    private static <T> T get(CompletableFuture<T> future) throws Exception {
-        return future.get(30, TimeUnit.SECONDS);
-    }
-
-    private static Throwable failureOf(CompletableFuture<?> future) {
-        try {
-            throw new AssertionError("it succeeded with " + get(future));
-        } catch (ExecutionException e) {
-            return Objects.requireNonNull(e.getCause());
-        } catch (Exception e) {
-            throw new AssertionError("it did not end", e);
-        }
     }
 }

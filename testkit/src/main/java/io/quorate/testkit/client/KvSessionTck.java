@@ -7,18 +7,13 @@ import io.quorate.api.Bytes;
 import io.quorate.kv.OutcomeUnknownException;
 import io.quorate.kv.Transaction;
 import io.quorate.kv.client.KvClient;
-import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.client.KvClientException;
 import io.quorate.kv.client.KvSession;
-import io.quorate.kv.protocol.KvProtocol;
 import io.quorate.kv.v1.WriteRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -29,15 +24,12 @@ import org.junit.jupiter.api.Timeout;
  * class, name the protocol, and run it as a test.
  */
 @Timeout(60)
-public abstract class KvSessionTck {
+public abstract class KvSessionTck extends KvClientFixture {
 
     private static final Duration LONG = Duration.ofSeconds(40);
     private static final Duration SHORT = Duration.ofSeconds(2);
 
     private FakeNode node;
-
-    /** The client under test. */
-    protected abstract KvProtocol protocol();
 
     @BeforeEach
     void start() {
@@ -102,15 +94,11 @@ public abstract class KvSessionTck {
     void writeThatANodeTookAndDiedWithIsSentToAnother() throws Exception {
         FakeNode other = new FakeNode(protocol());
         node.then(FakeNode.done(5)).then(FakeNode.SILENCE);
-        KvClientConfig config =
-                new KvClientConfig(List.of(node.address(), other.address()), LONG, true)
-                        .over(protocol().name());
+
         try (other;
-                KvClient client = KvClient.create(config)) {
+                KvClient client = client(LONG, node.address(), other.address())) {
             CompletableFuture<Long> put = put(client.session());
-            while (node.calls().get() < 2) {
-                Thread.onSpinWait();
-            }
+            await(() -> node.calls().get() >= 2);
             node.close();
             assertThat(get(put)).isEqualTo(7);
         }
@@ -127,9 +115,11 @@ public abstract class KvSessionTck {
 
         node.always(FakeNode.DOUBT);
         try (KvClient client = client(SHORT)) {
-            assertThat(failureOf(put(client.session())))
-                    .isInstanceOf(KvClientException.class)
-                    .hasMessageStartingWith("no session was opened");
+            Throwable failure = failureOf(put(client.session()));
+            assertThat(failure).isInstanceOf(KvClientException.class);
+            if (runsOptionalChecks()) {
+                assertThat(failure).hasMessageStartingWith("no session was opened");
+            }
         }
     }
 
@@ -191,9 +181,7 @@ public abstract class KvSessionTck {
         try (KvClient client = client(LONG)) {
             KvSession session = client.session();
             put(session);
-            while (node.calls().get() < 2) {
-                Thread.onSpinWait();
-            }
+            await(() -> node.calls().get() >= 2);
             get(put(session));
             get(put(session));
         }
@@ -209,12 +197,10 @@ public abstract class KvSessionTck {
         for (int i = 0; i < 20_000; i++) {
             puts.add(put(session));
         }
-        while (node.calls().get() < 1025) {
-            Thread.onSpinWait();
-        }
+        await(() -> node.calls().get() >= 1025);
         client.close();
         // The order in which they were sent is not defined.
-        List<Throwable> failures = puts.stream().map(KvSessionTck::failureOf).toList();
+        List<Throwable> failures = puts.stream().map(KvClientFixture::failureOf).toList();
         assertThat(failures).filteredOn(OutcomeUnknownException.class::isInstance).hasSize(1024);
         assertThat(failures)
                 .filteredOn(KvClientException.class::isInstance)
@@ -226,10 +212,10 @@ public abstract class KvSessionTck {
         try (KvClient client = client(LONG)) {
             KvSession session = client.session();
             session.close();
-            assertThat(failureOf(put(session))).hasMessage("the session is closed");
+            assertThat(failureOf(put(session))).satisfies(hasExactly("the session is closed"));
             assertThatThrownBy(() -> client.session(Duration.ofMillis(999)))
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageContaining("a lease of 999 ms is not within 1000 and 86400000");
+                    .satisfies(mentions("a lease of 999 ms is not within 1000 and 86400000"));
         }
         assertThat(node.writes()).isEmpty();
     }
@@ -246,25 +232,10 @@ public abstract class KvSessionTck {
     }
 
     private KvClient client(Duration timeout) {
-        return KvClient.create(
-                new KvClientConfig(List.of(node.address()), timeout, true).over(protocol().name()));
+        return client(timeout, node.address());
     }
 
     private static CompletableFuture<Long> put(KvSession session) {
         return session.put("default", Bytes.utf8("k"), Bytes.utf8("v"));
-    }
-
-    private static <T> T get(CompletableFuture<T> future) throws Exception {
-        return future.get(30, TimeUnit.SECONDS);
-    }
-
-    private static Throwable failureOf(CompletableFuture<?> future) {
-        try {
-            throw new AssertionError("it succeeded with " + get(future));
-        } catch (ExecutionException e) {
-            return Objects.requireNonNull(e.getCause());
-        } catch (Exception e) {
-            throw new AssertionError("it did not end", e);
-        }
     }
 }

@@ -2,6 +2,7 @@ package io.quorate.testkit.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.api.Bytes;
@@ -46,6 +47,16 @@ public abstract class EngineTck {
 
     /** The engine under test, with its transport and storage. */
     protected abstract EngineWorld world();
+
+    /**
+     * Whether to run the optional checks too: the wording of errors and of {@link
+     * ConsensusEngine#explain}, and that {@link ConsensusEngine#handOver} succeeds if the engine
+     * can transfer leadership. The default is false, since a correct implementation need not pass
+     * them.
+     */
+    protected boolean runsOptionalChecks() {
+        return false;
+    }
 
     private EngineCluster cluster(int nodes) {
         return new EngineCluster(world(), directory, nodes);
@@ -354,11 +365,13 @@ public abstract class EngineTck {
         try (EngineCluster cluster = cluster(3).startAll()) {
             ConsensusEngine leader = cluster.node(cluster.awaitLeader()).engine();
             long epoch = leader.status().epoch();
-            if (leader.capabilities().contains(Capability.LEADERSHIP_TRANSFER)) {
+            if (!leader.capabilities().contains(Capability.LEADERSHIP_TRANSFER)) {
+                assertThat(handsOver(cluster)).isFalse();
+            } else if (runsOptionalChecks()) {
                 cluster.await("a leader to hand over", () -> handsOver(cluster));
                 cluster.await("another leader", () -> leader.status().epoch() > epoch);
-            } else {
-                assertThat(handsOver(cluster)).isFalse();
+            } else if (handsOver(cluster)) {
+                cluster.await("another leader", () -> leader.status().epoch() > epoch);
             }
             for (EngineCluster.Node node : cluster.nodes()) {
                 if (!node.engine().status().leading()) {
@@ -386,10 +399,12 @@ public abstract class EngineTck {
                                                                 .isEqualTo(what)));
     }
 
-    private static void assertFails(CompletionStage<?> stage, Capability what) {
-        assertThatThrownBy(() -> stage.toCompletableFuture().join())
-                .hasCauseInstanceOf(ConsensusException.class)
-                .hasMessageContaining(what.name());
+    private void assertFails(CompletionStage<?> stage, Capability what) {
+        Throwable failure = catchThrowable(() -> stage.toCompletableFuture().join());
+        assertThat(failure).hasCauseInstanceOf(ConsensusException.class);
+        if (runsOptionalChecks()) {
+            assertThat(failure).hasMessageContaining(what.name());
+        }
     }
 
     @Test
@@ -429,10 +444,13 @@ public abstract class EngineTck {
             for (EngineCluster.Node node : cluster.nodes()) {
                 cluster.await(
                         "node " + node.engine().status().node() + " to explain who leads",
-                        () ->
-                                node.engine().status().leading()
-                                        || node.engine().explain().contains("node " + leader));
+                        () -> node.engine().status().leading() || explains(node.engine(), leader));
             }
         }
+    }
+
+    private boolean explains(ConsensusEngine engine, NodeId leader) {
+        String text = engine.explain();
+        return runsOptionalChecks() ? text.contains("node " + leader) : !text.isBlank();
     }
 }

@@ -177,7 +177,7 @@ abstract class KvSnapshotTck extends KvReadTck {
 
         assertThatThrownBy(() -> restore(store, before.position() + 1, bytes))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining(String.valueOf(before.position()));
+                .satisfies(mentions(String.valueOf(before.position())));
 
         assertUntouched(store, before);
     }

@@ -1,5 +1,7 @@
 package io.quorate.testkit.kv;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.quorate.api.Bytes;
 import io.quorate.api.Settings;
 import io.quorate.api.StateSnapshot;
@@ -23,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,6 +40,23 @@ abstract class KvStoreFixture {
 
     /** The provider under test. */
     protected abstract KvStoreProvider provider();
+
+    /**
+     * Whether to run the optional checks too: the wording of errors. The default is false, since a
+     * correct implementation need not pass them.
+     */
+    protected boolean runsOptionalChecks() {
+        return false;
+    }
+
+    /** An optional check that the message of an exception contains all of {@code parts}. */
+    final Consumer<Throwable> mentions(String... parts) {
+        return failure -> {
+            if (runsOptionalChecks()) {
+                assertThat(failure).hasMessageContainingAll(parts);
+            }
+        };
+    }
 
     /** Settings that the stores are opened with. */
     protected Map<String, String> settings() {

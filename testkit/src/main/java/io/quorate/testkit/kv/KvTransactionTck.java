@@ -275,7 +275,7 @@ abstract class KvTransactionTck extends KvVersionFixture {
                                 new Mutation.PutStampedKey(
                                         MAIN, Bytes.utf8("012345678"), Bytes.EMPTY))
                 .isInstanceOf(KvException.class)
-                .hasMessageContaining("at least 10 bytes, not 9");
+                .satisfies(mentions("at least 10 bytes, not 9"));
     }
 
     private static List<String> all(VersionedStore store, String prefix) {
@@ -337,7 +337,7 @@ abstract class KvTransactionTck extends KvVersionFixture {
 
         assertThatThrownBy(() -> new VersionedStore(store))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("not written with versions");
+                .satisfies(mentions("not written with versions"));
     }
 
     @Test

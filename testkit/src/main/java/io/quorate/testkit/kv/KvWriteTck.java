@@ -225,8 +225,7 @@ abstract class KvWriteTck extends KvStoreFixture {
                                                 new PositionedOperation(
                                                         bad, put(MAIN, "k", "new")))))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining(String.valueOf(bad))
-                .hasMessageContaining("7");
+                .satisfies(mentions(String.valueOf(bad), "7"));
         assertThatThrownBy(
                         () ->
                                 store.apply(

@@ -21,21 +21,19 @@ import java.nio.file.Path;
  */
 final class MovedName {
 
-    static final String DONE = "found at both numbers";
-
-    /** Containers have such names; the internet does not. */
-    private static final String NAME = "my_peer.test";
+    static final String DONE = "found at both addresses";
 
     private MovedName() {}
 
-    /** Takes the class of a provider, and the hosts file that Java uses. */
+    /** The arguments are the provider's class, the JVM's hosts file, and the peer's host name. */
     public static void main(String[] args) throws IOException, ReflectiveOperationException {
         TransportProvider provider =
                 Class.forName(args[0])
                         .asSubclass(TransportProvider.class)
                         .getConstructor()
                         .newInstance();
-        provider.addressProblem(NAME + ":1")
+        String name = args[2];
+        provider.addressProblem(name + ":1")
                 .ifPresent(
                         problem -> {
                             throw new AssertionError(problem);
@@ -45,28 +43,27 @@ final class MovedName {
             TransportRig.Arrivals arrivals = new TransportRig.Arrivals();
             Transport before = startTwo(rig, arrivals, "127.0.0.2", 0);
             int port = HostPort.parse(before.address()).port();
-            pointName(hosts, "127.0.0.2");
+            pointName(hosts, name, "127.0.0.2");
             Transport one = rig.start(ONE, new TransportRig.Arrivals(), QUICK);
-            point(one, TWO, NAME + ":" + port);
+            point(one, TWO, name + ":" + port);
             sendUntilItArrives(one, TWO, "before", arrivals);
             before.close();
             startTwo(rig, arrivals, "127.0.0.3", port);
-            pointName(hosts, "127.0.0.3");
+            pointName(hosts, name, "127.0.0.3");
             sendUntilItArrives(one, TWO, "after", arrivals);
         }
         System.out.println(DONE);
     }
 
     private static Transport startTwo(
-            TransportRig rig, TransportRig.Arrivals arrivals, String number, int port) {
-        Transport two =
-                rig.create(handshake(TWO), "localhost:" + port, with(QUICK, "bind", number));
+            TransportRig rig, TransportRig.Arrivals arrivals, String ip, int port) {
+        Transport two = rig.create(handshake(TWO), "localhost:" + port, with(QUICK, "bind", ip));
         two.listen(0, arrivals);
         two.start();
         return two;
     }
 
-    private static void pointName(Path hosts, String number) throws IOException {
-        Files.writeString(hosts, number + " " + NAME + "\n127.0.0.1 localhost\n");
+    private static void pointName(Path hosts, String name, String ip) throws IOException {
+        Files.writeString(hosts, ip + " " + name + "\n127.0.0.1 localhost\n");
     }
 }

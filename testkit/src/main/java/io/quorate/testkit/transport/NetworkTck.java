@@ -59,6 +59,15 @@ public abstract class NetworkTck {
     /** The transport under test, with the settings that all transports between processes have. */
     protected abstract TransportProvider provider();
 
+    /**
+     * Whether to run the optional checks too: the wording of link problems, host names with
+     * underscores, and falling back to the address that a peer had at the start. The default is
+     * false, since a correct implementation need not pass them.
+     */
+    protected boolean runsOptionalChecks() {
+        return false;
+    }
+
     @AfterEach
     void close() {
         rig.close();
@@ -89,13 +98,17 @@ public abstract class NetworkTck {
         await("the silence to be noticed", () -> !link(one, TWO).connected());
         assertThat(problem(one, TWO))
                 .as("the reason that Link.disconnected was given")
-                .containsAnyOf("silent", "no handshake within");
+                .isNotEmpty();
+        if (runsOptionalChecks()) {
+            assertThat(problem(one, TWO)).containsAnyOf("silent", "no handshake within");
+        }
         proxy.heal();
         sendUntilItArrives(one, TWO, "after", atTwo);
     }
 
     @Test
     void aPeerIsFoundWhereItWasAtFirstIfItIsNotWhereTheMembersHaveIt() {
+        assumeTrue(runsOptionalChecks(), "an optional check");
         List<Member> atFirst = List.of(Member.voter(TWO, two.address()));
         Transport one = rig.create(handshake(ONE), "localhost:0", atFirst, QUICK);
         proxy.refuse();
@@ -109,6 +122,7 @@ public abstract class NetworkTck {
 
     @Test
     void bothAddressesOfAPeerAreNamedIfItIsAtNeither() {
+        assumeTrue(runsOptionalChecks(), "an optional check");
         try (TcpProxy atFirst = TcpProxy.to(two.address())) {
             List<Member> peers = List.of(Member.voter(TWO, atFirst.address()));
             Transport one = rig.create(handshake(ONE), "localhost:0", peers, QUICK);
@@ -307,7 +321,9 @@ public abstract class NetworkTck {
                                 System.getProperty("java.class.path"),
                                 MovedName.class.getName(),
                                 provider().getClass().getName(),
-                                hosts.toString())
+                                hosts.toString(),
+                                // Containers have names with underscores; the internet does not.
+                                runsOptionalChecks() ? "my_peer.test" : "peer.test")
                         .redirectErrorStream(true)
                         .start();
         String output = new String(process.getInputStream().readAllBytes(), UTF_8);

@@ -60,6 +60,14 @@ public abstract class TlsTck {
     protected abstract TransportProvider provider();
 
     /**
+     * Whether to run the optional checks too: the wording of errors and link problems. The default
+     * is false, since a correct implementation need not pass them.
+     */
+    protected boolean runsOptionalChecks() {
+        return false;
+    }
+
+    /**
      * Calls node {@code to} with the certificate of {@code issuedTo}, claiming to be {@code
      * claimed}.
      *
@@ -133,9 +141,10 @@ public abstract class TlsTck {
     void aNodeWithTheCertificateOfAnotherIsRefused() {
         Transport two = start(TWO, atTwo);
         Issued three = issue(authority, "three", THREE);
-        assertThat(refusal(two.address(), three, THREE, ONE, TWO))
-                .contains("quorate://rig/node/1")
-                .contains("quorate://rig/node/3");
+        assertProblem(
+                refusal(two.address(), three, THREE, ONE, TWO),
+                "quorate://rig/node/1",
+                "quorate://rig/node/3");
         assertThat(atTwo.all).isEmpty();
         assertThat(refusal(two.address(), three, THREE, THREE, TWO)).isEmpty();
     }
@@ -147,7 +156,7 @@ public abstract class TlsTck {
         Transport one = start(ONE, new TransportRig.Arrivals());
         point(one, TWO, three.address());
         await("the refusal", () -> !problem(one, TWO).isEmpty());
-        assertThat(problem(one, TWO)).contains("'2'").contains("'3'");
+        assertProblem(problem(one, TWO), "'2'", "'3'");
         assertThat(atTwo.all).isEmpty();
     }
 
@@ -271,7 +280,17 @@ public abstract class TlsTck {
     private void assertInvalid(Map<String, String> settings, String... parts) {
         assertThatThrownBy(() -> rig.create(handshake(ONE), "localhost:0", settings))
                 .isInstanceOf(ConsensusException.class)
-                .satisfies(e -> assertThat(e.getMessage()).contains(parts));
+                .satisfies(e -> assertProblem(String.valueOf(e.getMessage()), parts));
+    }
+
+    /**
+     * Asserts that there is a problem; with the optional checks, that it has all of {@code parts}.
+     */
+    private void assertProblem(String problem, String... parts) {
+        assertThat(problem).isNotEmpty();
+        if (runsOptionalChecks()) {
+            assertThat(problem).contains(parts);
+        }
     }
 
     @Test
@@ -279,10 +298,15 @@ public abstract class TlsTck {
         Transport open = rig.create(handshake(ONE), "0.0.0.0:0", QUICK);
         assertThatThrownBy(open::start)
                 .isInstanceOf(ConsensusException.class)
-                .hasMessageContaining("0.0.0.0")
-                .hasMessageContaining("insecure = true");
+                .satisfies(
+                        e ->
+                                assertProblem(
+                                        String.valueOf(e.getMessage()),
+                                        "0.0.0.0",
+                                        "insecure = true"));
         Transport bound = rig.create(handshake(ONE), "localhost:0", with(QUICK, "bind", "0.0.0.0"));
-        assertThatThrownBy(bound::start).hasMessageContaining("insecure = true");
+        assertThatThrownBy(bound::start)
+                .satisfies(e -> assertProblem(String.valueOf(e.getMessage()), "insecure = true"));
         rig.create(handshake(ONE), "0.0.0.0:0", with(QUICK, "insecure", "true")).start();
         Map<String, String> tls = tls(issue(authority, "one", ONE), trust);
         rig.create(handshake(ONE), "localhost:0", with(tls, "bind", "0.0.0.0")).start();
@@ -300,7 +324,7 @@ public abstract class TlsTck {
         Transport one = start(ONE, new TransportRig.Arrivals());
         point(one, TWO, elsewhere);
         await("the refusal", () -> !problem(one, TWO).isEmpty());
-        assertThat(problem(one, TWO)).contains("127.0.0.2");
+        assertProblem(problem(one, TWO), "127.0.0.2");
         assertThat(link(one, TWO).connects()).isZero();
         one.close();
         Transport lax =

@@ -31,6 +31,14 @@ abstract class TransportFixture {
     /** The transport under test. */
     protected abstract TransportProvider provider();
 
+    /**
+     * Whether to run the optional checks too: that errors and link problems name the values
+     * involved. The default is false, since a correct implementation need not pass them.
+     */
+    protected boolean runsOptionalChecks() {
+        return false;
+    }
+
     /** Its settings at the node with this handshake. */
     protected Map<String, String> settings(Handshake handshake) {
         return Map.of();

@@ -70,9 +70,14 @@ abstract class TransportPeerTck extends TransportDeliveryTck {
                 "3");
     }
 
-    private static boolean isNamed(PeerLink link, String expected, String found) {
+    /** Whether the link reports a problem; with the optional checks, one that names both values. */
+    private boolean isRefused(PeerLink link, String expected, String found) {
         return link.problem()
-                .filter(p -> p.contains("'" + expected + "'") && p.contains("'" + found + "'"))
+                .filter(
+                        text ->
+                                !runsOptionalChecks()
+                                        || (text.contains("'" + expected + "'")
+                                                && text.contains("'" + found + "'")))
                 .isPresent();
     }
 
@@ -88,7 +93,7 @@ abstract class TransportPeerTck extends TransportDeliveryTck {
                 "the refusal to be told",
                 () -> {
                     one.send(Channel.MESSAGES, envelope(ONE, TWO, "hello"));
-                    return isNamed(link(one, TWO), expected, found);
+                    return isRefused(link(one, TWO), expected, found);
                 });
         assertThat(link(one, TWO).connected()).isFalse();
         assertThat(atStranger.all).isEmpty();
@@ -182,7 +187,8 @@ abstract class TransportPeerTck extends TransportDeliveryTck {
                 () -> {
                     one.send(Channel.MESSAGES, envelope(ONE, TWO, "astray"));
                     one.send(Channel.MESSAGES, envelope(ONE, THREE, "astray"));
-                    return isNamed(link(one, TWO), "2", "3") && isNamed(link(one, THREE), "3", "2");
+                    return isRefused(link(one, TWO), "2", "3")
+                            && isRefused(link(one, THREE), "3", "2");
                 });
         introduce(one, two, three);
         sendUntilItArrives(one, Channel.MESSAGES, envelope(ONE, TWO, "two"), atTwo);
@@ -199,7 +205,9 @@ abstract class TransportPeerTck extends TransportDeliveryTck {
                         ConsensusException.class,
                         e -> {
                             assertThat(e.error()).isInstanceOf(ConsensusError.Invalid.class);
-                            assertThat(e.error().message()).contains(one.address());
+                            if (runsOptionalChecks()) {
+                                assertThat(e.error().message()).contains(one.address());
+                            }
                         });
     }
 }

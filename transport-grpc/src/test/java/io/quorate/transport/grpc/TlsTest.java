@@ -9,6 +9,11 @@ import io.quorate.testkit.transport.TlsTck;
 class TlsTest extends TlsTck {
 
     @Override
+    protected boolean runsOptionalChecks() {
+        return true;
+    }
+
+    @Override
     protected TransportProvider provider() {
         return new GrpcTransportProvider();
     }

@@ -12,6 +12,11 @@ class InMemoryTransportConformanceTest extends TransportTck {
     private final String network = "conformance-" + NETWORKS.incrementAndGet();
 
     @Override
+    protected boolean runsOptionalChecks() {
+        return true;
+    }
+
+    @Override
     protected TransportProvider provider() {
         return new InMemoryTransportProvider();
     }

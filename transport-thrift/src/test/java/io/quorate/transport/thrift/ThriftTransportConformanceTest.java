@@ -7,6 +7,11 @@ import io.quorate.testkit.transport.TransportTck;
 class ThriftTransportConformanceTest extends TransportTck {
 
     @Override
+    protected boolean runsOptionalChecks() {
+        return true;
+    }
+
+    @Override
     protected TransportProvider provider() {
         return new ThriftTransportProvider();
     }

@@ -14,6 +14,11 @@ import org.apache.thrift.TException;
 class TlsTest extends TlsTck {
 
     @Override
+    protected boolean runsOptionalChecks() {
+        return true;
+    }
+
+    @Override
     protected TransportProvider provider() {
         return new ThriftTransportProvider();
     }

@@ -7,6 +7,11 @@ import io.quorate.testkit.transport.TlsTransportTck;
 class TlsTransportConformanceTest extends TlsTransportTck {
 
     @Override
+    protected boolean runsOptionalChecks() {
+        return true;
+    }
+
+    @Override
     protected TransportProvider provider() {
         return new ThriftTransportProvider();
     }
