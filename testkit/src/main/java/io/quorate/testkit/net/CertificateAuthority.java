@@ -3,22 +3,34 @@ package io.quorate.testkit.net;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.SecureRandom;
-import java.security.Signature;
 import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
-import java.util.Base64;
+import java.util.Date;
 import java.util.List;
+import org.bouncycastle.asn1.ASN1Encodable;
+import org.bouncycastle.asn1.ASN1ObjectIdentifier;
+import org.bouncycastle.asn1.DERUTF8String;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x500.X500NameBuilder;
+import org.bouncycastle.asn1.x500.style.BCStyle;
+import org.bouncycastle.asn1.x509.BasicConstraints;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.cert.X509CertificateHolder;
+import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
+import org.bouncycastle.operator.OperatorCreationException;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.bouncycastle.util.io.pem.PemObject;
 
 /**
  * A certificate authority for tests. Its certificates are for this machine, use the curve P-256 and
@@ -34,18 +46,9 @@ public final class CertificateAuthority {
      */
     public record Issued(Path certificate, Path key) {}
 
-    private static final DateTimeFormatter TIME =
-            DateTimeFormatter.ofPattern("yyyyMMddHHmmss'Z'").withZone(ZoneOffset.UTC);
-    private static final byte[] ECDSA_SHA256 = Der.sequence(Der.oid("1.2.840.10045.4.3.2"));
-    private static final int CONTEXT = 0x80;
-    private static final int CONSTRUCTED = 0x20;
-    private static final int DNS = 2;
-    private static final int URI = 6;
-    private static final int IP = 7;
-
-    private final String name;
+    private final X500Name subject;
     private final KeyPair keys = newKeys();
-    private final byte[] certificate;
+    private final X509CertificateHolder certificate;
 
     /**
      * Creates an authority with a new key.
@@ -53,15 +56,14 @@ public final class CertificateAuthority {
      * @param name its name, which its certificates give as their issuer
      */
     public CertificateAuthority(String name) {
-        this.name = name;
-        byte[] isAuthority = Der.sequence(Der.yes());
+        this.subject = commonName(name);
         this.certificate =
-                sign(name, keys, Der.sequence(extension("2.5.29.19", true, isAuthority)));
+                sign(subject, keys, Extension.basicConstraints, true, new BasicConstraints(true));
     }
 
     /** Writes the authority's own certificate. */
     public Path writeTo(Path file) {
-        return write(file, "CERTIFICATE", certificate);
+        return writePem(file, certificate);
     }
 
     /**
@@ -69,37 +71,37 @@ public final class CertificateAuthority {
      * {@code uris}; writes it to {@code name.crt} and its key to {@code name.key}.
      */
     public Issued issue(Path directory, String name, String... uris) {
-        List<byte[]> names = new ArrayList<>();
-        names.add(Der.tagged(CONTEXT | DNS, ascii("localhost")));
-        names.add(Der.tagged(CONTEXT | IP, new byte[] {127, 0, 0, 1}));
-        names.add(Der.tagged(CONTEXT | IP, new byte[15], new byte[] {1}));
+        List<GeneralName> names = new ArrayList<>();
+        names.add(new GeneralName(GeneralName.dNSName, "localhost"));
+        names.add(new GeneralName(GeneralName.iPAddress, "127.0.0.1"));
+        names.add(new GeneralName(GeneralName.iPAddress, "::1"));
         for (String uri : uris) {
-            names.add(Der.tagged(CONTEXT | URI, ascii(uri)));
+            names.add(new GeneralName(GeneralName.uniformResourceIdentifier, uri));
         }
         return issue(directory, name, names);
     }
 
     /**
-     * Writes a certificate for another machine than this one, and its key.
+     * Issues a certificate for another machine than this one, and writes it with its key.
      *
-     * @param directory where to
-     * @param name its subject, which is also the name of both files
-     * @param host the only host it is good for
+     * @param directory the directory for both files
+     * @param name the certificate's subject, which is also the name of both files
+     * @param host the only host that the certificate is valid for
      */
     public Issued issueForHost(Path directory, String name, String host) {
-        return issue(directory, name, List.of(Der.tagged(CONTEXT | DNS, ascii(host))));
+        return issue(directory, name, List.of(new GeneralName(GeneralName.dNSName, host)));
     }
 
-    private Issued issue(Path directory, String name, List<byte[]> names) {
+    private Issued issue(Path directory, String name, List<GeneralName> names) {
         KeyPair own = newKeys();
-        byte[] alternatives = Der.sequence(names.toArray(new byte[0][]));
-        byte[] signed = sign(name, own, Der.sequence(extension("2.5.29.17", false, alternatives)));
+        GeneralNames alternatives = new GeneralNames(names.toArray(GeneralName[]::new));
+        X509CertificateHolder signed =
+                sign(commonName(name), own, Extension.subjectAlternativeName, false, alternatives);
         return new Issued(
-                write(directory.resolve(name + ".crt"), "CERTIFICATE", signed),
-                write(
+                writePem(directory.resolve(name + ".crt"), signed),
+                writePem(
                         directory.resolve(name + ".key"),
-                        "PRIVATE KEY",
-                        own.getPrivate().getEncoded()));
+                        new PemObject("PRIVATE KEY", own.getPrivate().getEncoded())));
     }
 
     private static KeyPair newKeys() {
@@ -108,59 +110,40 @@ public final class CertificateAuthority {
             generator.initialize(new ECGenParameterSpec("secp256r1"));
             return generator.generateKeyPair();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java platform cannot make keys on P-256", e);
+            throw new IllegalStateException("this Java platform cannot create keys on P-256", e);
         }
     }
 
-    private byte[] sign(String subject, KeyPair subjectKeys, byte[] extensions) {
+    private X509CertificateHolder sign(
+            X500Name owner,
+            KeyPair ownerKeys,
+            ASN1ObjectIdentifier extension,
+            boolean critical,
+            ASN1Encodable value) {
         Instant now = Instant.now();
-        byte[] body =
-                Der.sequence(
-                        Der.tagged(CONTEXT | CONSTRUCTED, Der.integer(BigInteger.TWO)),
-                        Der.integer(new BigInteger(64, new SecureRandom()).setBit(63)),
-                        ECDSA_SHA256,
-                        distinguishedName(name),
-                        Der.sequence(
-                                Der.time(TIME.format(now.minus(Duration.ofHours(1)))),
-                                Der.time(TIME.format(now.plus(Duration.ofDays(1))))),
-                        distinguishedName(subject),
-                        subjectKeys.getPublic().getEncoded(),
-                        Der.tagged(CONTEXT | CONSTRUCTED | 3, extensions));
         try {
-            Signature signature = Signature.getInstance("SHA256withECDSA");
-            signature.initSign(keys.getPrivate());
-            signature.update(body);
-            return Der.sequence(body, ECDSA_SHA256, Der.bits(signature.sign()));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("cannot sign", e);
+            return new JcaX509v3CertificateBuilder(
+                            subject,
+                            new BigInteger(64, new SecureRandom()).setBit(63),
+                            Date.from(now.minus(Duration.ofHours(1))),
+                            Date.from(now.plus(Duration.ofDays(1))),
+                            owner,
+                            ownerKeys.getPublic())
+                    .addExtension(extension, critical, value)
+                    .build(new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate()));
+        } catch (IOException | OperatorCreationException e) {
+            throw new IllegalStateException("cannot sign a certificate for " + owner, e);
         }
     }
 
-    private static byte[] distinguishedName(String commonName) {
-        return Der.sequence(Der.set(Der.sequence(Der.oid("2.5.4.3"), Der.text(commonName))));
+    private static X500Name commonName(String name) {
+        return new X500NameBuilder().addRDN(BCStyle.CN, new DERUTF8String(name)).build();
     }
 
-    private static byte[] extension(String oid, boolean critical, byte[] value) {
-        return critical
-                ? Der.sequence(Der.oid(oid), Der.yes(), Der.octets(value))
-                : Der.sequence(Der.oid(oid), Der.octets(value));
-    }
-
-    private static byte[] ascii(String text) {
-        return text.getBytes(StandardCharsets.US_ASCII);
-    }
-
-    private static Path write(Path file, String what, byte[] content) {
-        String pem =
-                "-----BEGIN "
-                        + what
-                        + "-----\n"
-                        + Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(content)
-                        + "\n-----END "
-                        + what
-                        + "-----\n";
-        try {
-            return Files.writeString(file, pem);
+    private static Path writePem(Path file, Object content) {
+        try (JcaPEMWriter out = new JcaPEMWriter(Files.newBufferedWriter(file))) {
+            out.writeObject(content);
+            return file;
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write " + file, e);
         }
