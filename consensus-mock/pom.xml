@@ -12,7 +12,7 @@
 
   <artifactId>consensus-mock</artifactId>
   <name>Quorate mock engine</name>
-  <description>An engine for tests and comparisons, written on the API alone.</description>
+  <description>An engine for tests and comparisons.</description>
 
   <dependencies>
     <dependency>
@@ -24,13 +24,8 @@
       <artifactId>jspecify</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-api</artifactId>
-    </dependency>
-    <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>consensus-runtime</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>

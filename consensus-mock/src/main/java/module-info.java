@@ -1,7 +1,7 @@
-/** An engine for tests and comparisons, written on the API alone. */
+/** An engine for tests and comparisons. */
 module io.quorate.mock {
     requires transitive io.quorate.api;
-    requires org.slf4j;
+    requires io.quorate.runtime;
     requires static transitive org.jspecify;
 
     exports io.quorate.mock;

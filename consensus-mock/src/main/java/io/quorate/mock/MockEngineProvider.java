@@ -5,27 +5,34 @@ import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineContext;
 import io.quorate.api.EngineProvider;
-import io.quorate.api.Membership;
-import io.quorate.api.QuorumRule;
 import io.quorate.api.Setting;
 import io.quorate.api.SettingProblem;
 import io.quorate.api.Settings;
+import io.quorate.mock.core.MockCodec;
+import io.quorate.mock.core.MockConfig;
+import io.quorate.mock.core.MockCore;
+import io.quorate.mock.core.MockMessage;
+import io.quorate.runtime.host.EngineSpec;
+import io.quorate.runtime.host.ReplicaEngine;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
-/** Makes {@link MockEngine}s. */
+/** Creates mock engines: a {@link MockCore} on the shared host. */
 public final class MockEngineProvider implements EngineProvider {
 
-    static final String MODE = "mode";
-    static final String QUORUM_ACK = "quorum-ack";
-    static final String IMMEDIATE = "immediate";
-    static final String HEARTBEAT = "heartbeat_interval";
-    static final String ELECTION_MIN = "election_timeout_min";
-    static final String ELECTION_MAX = "election_timeout_max";
-    static final String BATCH_BYTES = "batch_bytes_max";
+    private static final String MODE = "mode";
+    private static final String QUORUM_ACK = "quorum-ack";
+    private static final String IMMEDIATE = "immediate";
+    private static final String HEARTBEAT = "heartbeat_interval";
+    private static final String ELECTION_MIN = "election_timeout_min";
+    private static final String ELECTION_MAX = "election_timeout_max";
+    private static final String BATCH_BYTES = "batch_bytes_max";
+
+    private static final int TICKS_PER_HEARTBEAT = 5;
+    private static final Duration TICK_MAX = Duration.ofMillis(20);
 
     @Override
     public String name() {
@@ -42,6 +49,10 @@ public final class MockEngineProvider implements EngineProvider {
         return EnumSet.of(Capability.REPLICATION, Capability.FAIL_OVER);
     }
 
+    /**
+     * Stays 1 when the messages change. Nodes compare the version of a cluster's first engine even
+     * after a switch to another one, so raising it would break rolling upgrades of such a cluster.
+     */
     @Override
     public int protocolVersion() {
         return 1;
@@ -84,32 +95,43 @@ public final class MockEngineProvider implements EngineProvider {
 
     @Override
     public List<SettingProblem> problems(Settings settings) {
-        Timing timing = Timing.of(settings);
+        Duration electionMin = settings.duration(ELECTION_MIN);
         List<SettingProblem> problems = new ArrayList<>();
-        if (timing.electionMinNanos() < 5 * timing.heartbeatNanos()) {
+        if (electionMin.compareTo(settings.duration(HEARTBEAT).multipliedBy(5)) < 0) {
             problems.add(
                     new SettingProblem(ELECTION_MIN, "must be at least five times " + HEARTBEAT));
         }
-        if (timing.electionMaxNanos() <= timing.electionMinNanos()) {
+        if (settings.duration(ELECTION_MAX).compareTo(electionMin) <= 0) {
             problems.add(new SettingProblem(ELECTION_MAX, "must be more than " + ELECTION_MIN));
         }
         return problems;
     }
 
-    static String quorum(Settings settings, Membership members) {
-        return settings.text(MODE).equals(IMMEDIATE)
-                ? "weighted:" + members.voters().get(0) + "=1"
-                : QuorumRule.MAJORITY;
-    }
-
     @Override
     public ConsensusEngine create(EngineContext context) {
-        SettingProblem.refuse(problems(context.settings()));
-        Timing timing = Timing.of(context.settings());
+        Settings settings = context.settings();
+        SettingProblem.refuse(problems(settings));
         if (!context.initialMembers().contains(context.self())) {
             throw new ConsensusError.Invalid("node " + context.self() + " is not among the members")
                     .asException();
         }
-        return new MockEngine(this, context, timing);
+        int entryBytesMax = context.transport().payloadBytesMax() - MockCodec.OVERHEAD_BYTES_MAX;
+        MockConfig config =
+                new MockConfig(
+                        settings.text(MODE).equals(IMMEDIATE),
+                        settings.duration(HEARTBEAT),
+                        settings.duration(ELECTION_MIN),
+                        settings.duration(ELECTION_MAX),
+                        Math.min(settings.size(BATCH_BYTES), entryBytesMax));
+        Duration tick = config.heartbeat().dividedBy(TICKS_PER_HEARTBEAT);
+        EngineSpec<MockMessage> spec =
+                new EngineSpec<>(
+                        name(),
+                        capabilities(),
+                        core -> new MockCore(core, config),
+                        new MockCodec(),
+                        MockCodec.OVERHEAD_BYTES_MAX,
+                        tick.compareTo(TICK_MAX) < 0 ? tick : TICK_MAX);
+        return ReplicaEngine.withThreads(spec, context);
     }
 }

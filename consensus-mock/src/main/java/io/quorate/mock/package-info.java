@@ -1,7 +1,4 @@
-/**
- * An engine for tests and comparisons, written on the API alone. Its README says which guarantees
- * it gives and which it lacks.
- */
+/** An engine for tests and comparisons. Its README lists the guarantees that it gives and lacks. */
 @NullMarked
 package io.quorate.mock;
 

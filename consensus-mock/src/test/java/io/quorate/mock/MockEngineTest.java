@@ -38,7 +38,26 @@ class MockEngineTest {
     }
 
     @Test
-    void tailThatWasNeverDecidedGivesWayToTheNewLeadersHistory() {
+    void entriesEvictedFromMemoryReachALateFollowerAndSurviveARestart() {
+        try (EngineCluster cluster =
+                new EngineCluster(new MockWorld("memory"), directory, 3).startAll()) {
+            NodeId late = NodeId.of(cluster.awaitLeader().value() % 3 + 1);
+            cluster.kill(late);
+            List<String> commands = new ArrayList<>();
+            for (int i = 0; i < 200; i++) {
+                commands.add(i + "x".repeat(60_000));
+                cluster.proposeUntilDecided(commands.get(i));
+            }
+
+            cluster.ids().stream().filter(id -> !id.equals(late)).forEach(cluster::kill);
+            cluster.startAll();
+
+            cluster.awaitSameCommands(commands);
+        }
+    }
+
+    @Test
+    void uncommittedEntriesAreReplacedByThoseOfTheNewLeader() {
         try (EngineCluster cluster =
                 new EngineCluster(new MockWorld("memory"), directory, 3).startAll()) {
             cluster.proposeUntilDecided("c0");
@@ -112,7 +131,7 @@ class MockEngineTest {
         }
     }
 
-    /** As when the whole machine stands still: nobody was silent, nobody could listen. */
+    /** A pause of the entire machine must not count as silence of the other nodes. */
     @Test
     void leaderStaysWhenAllNodesWereHeldUp() throws Exception {
         try (EngineCluster cluster =

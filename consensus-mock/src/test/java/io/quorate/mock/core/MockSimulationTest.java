@@ -1,0 +1,49 @@
+package io.quorate.mock.core;
+
+import io.quorate.testkit.sim.Fault;
+import io.quorate.testkit.sim.SimOptions;
+import io.quorate.testkit.sim.Simulation;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Runs each mode in the simulator, under the faults that the mode is meant to survive. */
+class MockSimulationTest {
+
+    private static Simulation<MockMessage> simulation(boolean immediate, Set<Fault> faults) {
+        MockConfig config =
+                new MockConfig(
+                        immediate,
+                        Duration.ofMillis(30),
+                        Duration.ofMillis(150),
+                        Duration.ofMillis(300),
+                        200);
+        return Simulation.of(
+                SimOptions.DEFAULT.withFaults(faults),
+                context -> new MockCore(context, config),
+                new MockCodec());
+    }
+
+    @Test
+    void modeQuorumAckSurvivesAllUsualFaults() {
+        simulation(false, Fault.usual()).check(1, 200);
+    }
+
+    @Test
+    void modeImmediateSurvivesFaultsOfTheNetworkAndOfClocks() {
+        Set<Fault> faults =
+                EnumSet.of(
+                        Fault.LOSS,
+                        Fault.DELAY,
+                        Fault.DUPLICATION,
+                        Fault.REPLAY,
+                        Fault.PARTITION,
+                        Fault.CLOG,
+                        Fault.ONE_WAY_CUT,
+                        Fault.PAUSE,
+                        Fault.CLOCK_RATE);
+
+        simulation(true, faults).check(1, 30);
+    }
+}
