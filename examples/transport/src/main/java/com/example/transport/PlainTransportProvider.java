@@ -52,6 +52,6 @@ public final class PlainTransportProvider implements TransportProvider {
         if (settings.tls().isPresent()) {
             throw new ConsensusError.Invalid("the transport 'plain' has no TLS").asException();
         }
-        return new NetTransport(context, settings, new PlainNetwork());
+        return new NetTransport(context, settings, PlainProtocol::start);
     }
 }

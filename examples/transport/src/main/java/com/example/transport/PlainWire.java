@@ -11,13 +11,12 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.net.Socket;
 import java.util.UUID;
 
 /** What goes over a connection: a greeting each way, then envelopes and beats. */
 final class PlainWire {
 
-    static final byte BEAT = 0;
+    static final byte KEEPALIVE = 0;
     static final byte ENVELOPE = 1;
 
     /** The most bytes around a payload. */
@@ -30,9 +29,9 @@ final class PlainWire {
     /**
      * The first message of a side.
      *
-     * @param note the channel that the caller wants, or why the called side refuses
+     * @param text the channel that the caller wants, or why the called side refuses
      */
-    record Hello(Greeting greeting, String note) {}
+    record Hello(Greeting greeting, String text) {}
 
     static void write(Hello hello, DataOutputStream out) throws IOException {
         Handshake self = hello.greeting.handshake();
@@ -47,7 +46,7 @@ final class PlainWire {
         data.writeInt(self.protocolVersion());
         data.writeInt(self.payloadBytesMax());
         data.writeInt(hello.greeting.keepaliveMillis());
-        data.writeUTF(Greeting.printable(hello.note));
+        data.writeUTF(Greeting.printable(hello.text));
         out.writeInt(bytes.size());
         bytes.writeTo(out);
         out.flush();
@@ -105,17 +104,15 @@ final class PlainWire {
 
     static Channel channel(Hello hello) throws IOException {
         try {
-            return Channel.valueOf(hello.note);
+            return Channel.valueOf(hello.text);
         } catch (IllegalArgumentException e) {
             throw new IOException("an unknown channel", e);
         }
     }
 
-    static void close(Socket socket) {
-        try {
-            socket.close();
-        } catch (IOException e) {
-            // Nobody uses it any more.
-        }
+    static void writeKeepalive(long ping, DataOutputStream out) throws IOException {
+        out.writeByte(KEEPALIVE);
+        out.writeLong(ping);
+        out.flush();
     }
 }

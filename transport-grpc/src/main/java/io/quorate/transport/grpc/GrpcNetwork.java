@@ -26,8 +26,8 @@ final class GrpcNetwork implements Network {
 
     @Override
     public Running start(HostPort address, Inbound inbound) {
-        Threads threads = new Threads("grpc-" + inbound.local().handshake().node());
-        Local local = new Local(inbound.local(), tls, threads);
+        GrpcThreads threads = new GrpcThreads(inbound.local());
+        GrpcContext local = new GrpcContext(inbound.local(), tls, threads);
         try {
             PeerServer server = new PeerServer(local, address, new PeerCalls(local, inbound));
             return new Started(local, server, scheduleReload(local));
@@ -37,7 +37,7 @@ final class GrpcNetwork implements Network {
         }
     }
 
-    private static @Nullable ScheduledFuture<?> scheduleReload(Local local) {
+    private static @Nullable ScheduledFuture<?> scheduleReload(GrpcContext local) {
         Tls tls = local.tls();
         long nanos = local.settings().tlsReloadNanos();
         return tls == null
@@ -48,7 +48,8 @@ final class GrpcNetwork implements Network {
                                 tls::reloadIfChanged, nanos, nanos, TimeUnit.NANOSECONDS);
     }
 
-    private record Started(Local local, PeerServer server, @Nullable ScheduledFuture<?> reload)
+    private record Started(
+            GrpcContext local, PeerServer server, @Nullable ScheduledFuture<?> reload)
             implements Running {
 
         @Override

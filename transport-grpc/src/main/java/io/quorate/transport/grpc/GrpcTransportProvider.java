@@ -47,7 +47,7 @@ public final class GrpcTransportProvider implements TransportProvider {
 
     private static Optional<String> hostProblem(HostPort address) {
         try {
-            PeerHost.target(address);
+            PeerNameResolver.target(address);
             return Optional.empty();
         } catch (URISyntaxException e) {
             return Optional.of("'" + address.host() + "' is no host name");

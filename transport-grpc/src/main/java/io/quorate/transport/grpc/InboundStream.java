@@ -6,6 +6,7 @@ import io.grpc.Status;
 import io.netty.channel.EventLoop;
 import io.quorate.api.Envelope;
 import io.quorate.transport.grpc.v1.Beat;
+import io.quorate.transport.net.InboundSession;
 import io.quorate.transport.net.Inflow;
 import java.util.List;
 import java.util.Queue;
@@ -24,25 +25,9 @@ final class InboundStream extends ServerCall.Listener<RawBatch> implements Inflo
 
     private static final Logger LOG = LoggerFactory.getLogger(InboundStream.class);
 
-    /** Receives the batches of a stream. */
-    interface Receiver {
-
-        /** Whether it takes a batch at once, so that the network's own thread may bring it. */
-        boolean isPrompt(List<Envelope> batch);
-
-        /** Takes a batch. */
-        void deliver(Inflow flow, List<Envelope> batch);
-
-        /** Learns that envelopes arrived but cannot be delivered. */
-        void drop(int envelopes);
-
-        /** Learns that the stream is over; once. */
-        void ended();
-    }
-
     private final ServerCall<RawBatch, Beat> call;
     private final BatchReader reader;
-    private final Receiver receiver;
+    private final InboundSession session;
     private final Executor workers;
 
     /** Batches for a worker to deliver, in order. */
@@ -55,16 +40,16 @@ final class InboundStream extends ServerCall.Listener<RawBatch> implements Inflo
     private final Object writing = new Object();
 
     private boolean ended;
-    private @Nullable Pulse beats;
+    private @Nullable AlignedTimer beats;
 
     InboundStream(
             ServerCall<RawBatch, Beat> call,
             BatchReader reader,
-            Receiver receiver,
+            InboundSession session,
             Executor workers) {
         this.call = call;
         this.reader = reader;
-        this.receiver = receiver;
+        this.session = session;
         this.workers = workers;
     }
 
@@ -76,7 +61,7 @@ final class InboundStream extends ServerCall.Listener<RawBatch> implements Inflo
     void start(EventLoop loop, long keepaliveNanos, int ahead) {
         synchronized (writing) {
             if (!ended) {
-                beats = Pulse.begin(loop, keepaliveNanos, this::beat);
+                beats = AlignedTimer.begin(loop, keepaliveNanos, this::beat);
                 loop.execute(this::beat);
             }
         }
@@ -111,7 +96,7 @@ final class InboundStream extends ServerCall.Listener<RawBatch> implements Inflo
         if (reader.asked() != 0) {
             send(Beat.newBuilder().setAsked(reader.asked()).build());
         }
-        if (handedOverCount.get() == 0 && receiver.isPrompt(batch)) {
+        if (handedOverCount.get() == 0 && session.isPrompt(batch)) {
             deliver(batch);
         } else {
             handOver(batch);
@@ -119,7 +104,7 @@ final class InboundStream extends ServerCall.Listener<RawBatch> implements Inflo
     }
 
     private void deliver(List<Envelope> batch) {
-        receiver.deliver(this, batch);
+        session.deliver(batch);
         call.request(1);
     }
 
@@ -144,7 +129,7 @@ final class InboundStream extends ServerCall.Listener<RawBatch> implements Inflo
     }
 
     private void malformed(String problem) {
-        receiver.drop(1);
+        session.drop(1);
         LOG.warn("{} sent a batch that cannot be read: {}", reader, problem);
         end(Status.INVALID_ARGUMENT.withDescription("a batch cannot be read: " + problem));
     }
@@ -193,6 +178,6 @@ final class InboundStream extends ServerCall.Listener<RawBatch> implements Inflo
         synchronized (writing) {
             stop();
         }
-        receiver.ended();
+        session.close();
     }
 }

@@ -49,12 +49,12 @@ final class OutboundConnection extends ClientCall.Listener<Beat> {
     private final StreamOutbound owner;
     private final Link link;
     private final Channel channel;
-    private final Local local;
+    private final GrpcContext local;
     private final EventLoop loop;
     private @Nullable ManagedChannel grpc;
     private @Nullable ClientCall<BatchStream, Beat> call;
     private @Nullable ScheduledFuture<?> handshake;
-    private @Nullable Pulse watch;
+    private @Nullable AlignedTimer watch;
     private boolean established;
 
     /** The question that has no answer yet; 0 if there is none. */
@@ -67,7 +67,7 @@ final class OutboundConnection extends ClientCall.Listener<Beat> {
     private long intervals;
 
     OutboundConnection(
-            StreamOutbound owner, Link link, Channel channel, Local local, EventLoop loop) {
+            StreamOutbound owner, Link link, Channel channel, GrpcContext local, EventLoop loop) {
         this.owner = owner;
         this.link = link;
         this.channel = channel;
@@ -94,7 +94,7 @@ final class OutboundConnection extends ClientCall.Listener<Beat> {
         ClientCall<BatchStream, Beat> started = made.newCall(Wire.sending(channel), callOptions());
         call = started;
         Greeting greeting = local.node().greeting(Optional.of(link.peer()));
-        started.start(this, Hellos.toMetadata(greeting));
+        started.start(this, GreetingCodec.toMetadata(greeting));
         started.setMessageCompression(true);
         started.request(2);
         long timeout = local.settings().connectTimeoutNanos();
@@ -113,9 +113,9 @@ final class OutboundConnection extends ClientCall.Listener<Beat> {
     private ManagedChannel dial(HostPort address) throws URISyntaxException {
         NetSettings settings = local.settings();
         NettyChannelBuilder builder =
-                NettyChannelBuilder.forTarget(PeerHost.target(address))
+                NettyChannelBuilder.forTarget(PeerNameResolver.target(address))
                         .eventLoopGroup(loop)
-                        .channelType(Threads.channelType())
+                        .channelType(GrpcThreads.channelType())
                         .executor(local.threads().workers())
                         .offloadExecutor(local.threads().workers())
                         .withOption(
@@ -164,10 +164,6 @@ final class OutboundConnection extends ClientCall.Listener<Beat> {
         }
     }
 
-    boolean isEstablished() {
-        return established;
-    }
-
     boolean isReady() {
         return established && call != null && call.isReady();
     }
@@ -209,7 +205,7 @@ final class OutboundConnection extends ClientCall.Listener<Beat> {
 
     @Override
     public void onHeaders(Metadata headers) {
-        Optional<Greeting> theirs = Hellos.of(headers);
+        Optional<Greeting> theirs = GreetingCodec.of(headers);
         if (theirs.isEmpty()) {
             owner.onLost(this, "node " + link.peer() + " answers without a handshake");
             return;
@@ -241,13 +237,14 @@ final class OutboundConnection extends ClientCall.Listener<Beat> {
         long interval = Math.max(local.node().keepaliveMillis(), theirMillis);
         long timeout = TimeUnit.NANOSECONDS.toMillis(local.settings().keepaliveTimeoutNanos());
         silentIntervalsMax = (int) Math.max(2, timeout / interval);
-        watch = Pulse.begin(loop, TimeUnit.MILLISECONDS.toNanos(interval), this::tick);
+        watch = AlignedTimer.begin(loop, TimeUnit.MILLISECONDS.toNanos(interval), this::tick);
     }
 
     private void tick() {
         silentIntervals++;
         if (silentIntervals > silentIntervalsMax) {
-            owner.onLost(this, "node " + link.peer() + " is silent though the connection stands");
+            owner.onLost(
+                    this, "node " + link.peer() + " is silent although the connection is open");
         } else if (++intervals % INTERVALS_PER_PING == 0) {
             ask();
         }
@@ -280,7 +277,8 @@ final class OutboundConnection extends ClientCall.Listener<Beat> {
 
     @Override
     public void onClose(Status status, @Nullable Metadata trailers) {
-        String why = Hellos.of(trailers).flatMap(this::refusal).orElseGet(() -> describe(status));
+        String why =
+                GreetingCodec.of(trailers).flatMap(this::refusal).orElseGet(() -> describe(status));
         owner.onLost(this, why);
     }
 

@@ -5,14 +5,12 @@ import io.grpc.ServerCall;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.quorate.api.Channel;
-import io.quorate.api.Envelope;
 import io.quorate.api.NodeId;
 import io.quorate.transport.grpc.v1.Beat;
+import io.quorate.transport.net.CallerRefusedException;
 import io.quorate.transport.net.Greeting;
 import io.quorate.transport.net.Inbound;
-import io.quorate.transport.net.InboundLane;
-import io.quorate.transport.net.Inflow;
-import java.util.List;
+import io.quorate.transport.net.InboundSession;
 import java.util.Optional;
 
 /**
@@ -26,10 +24,10 @@ final class PeerCalls {
 
     private static final int BULK_AHEAD = 2;
 
-    private final Local local;
+    private final GrpcContext local;
     private final Inbound inbound;
 
-    PeerCalls(Local local, Inbound inbound) {
+    PeerCalls(GrpcContext local, Inbound inbound) {
         this.local = local;
         this.inbound = inbound;
     }
@@ -47,32 +45,24 @@ final class PeerCalls {
 
     private ServerCall.Listener<RawBatch> accept(
             Channel channel, ServerCall<RawBatch, Beat> call, Metadata headers) {
-        Optional<Greeting> theirs = Hellos.of(headers);
+        Optional<Greeting> theirs = GreetingCodec.of(headers);
         if (theirs.isEmpty()) {
             return refuse(call, "the call comes without a handshake");
         }
-        Optional<String> refusal = inbound.refusal(theirs.get(), local.peer(call.getAttributes()));
-        if (refusal.isPresent()) {
-            return refuse(call, refusal.get());
-        }
-        NodeId from = theirs.get().handshake().node();
-        Optional<InboundLane> lane = inbound.enter(from, channel);
-        if (lane.isEmpty()) {
-            return refuse(call, "too many connections from nodes that are not members");
+        InboundSession session;
+        try {
+            session = inbound.admit(theirs.get(), local.peer(call.getAttributes()), channel);
+        } catch (CallerRefusedException e) {
+            return refuse(call, e.reason());
         }
         call.sendHeaders(answer());
-        InboundStream stream =
-                new InboundStream(
-                        call,
-                        reader(from),
-                        new Delivery(from, channel, lane.get()),
-                        local.threads().workers());
-        lane.get().take(stream);
+        BatchReader reader = reader(theirs.get().handshake().node());
+        InboundStream stream = new InboundStream(call, reader, session, local.threads().workers());
+        session.open(stream);
         stream.start(
                 local.threads().sender(Channel.MESSAGES),
                 local.settings().keepaliveNanos(),
                 channel == Channel.BULK ? BULK_AHEAD : MESSAGES_AHEAD);
-        inbound.entered(from);
         return stream;
     }
 
@@ -85,46 +75,11 @@ final class PeerCalls {
     }
 
     private Metadata answer() {
-        return Hellos.toMetadata(local.node().greeting(Optional.empty()));
+        return GreetingCodec.toMetadata(local.node().greeting(Optional.empty()));
     }
 
     private ServerCall.Listener<RawBatch> refuse(ServerCall<RawBatch, Beat> call, String why) {
         call.close(Status.FAILED_PRECONDITION.withDescription(why), answer());
         return new ServerCall.Listener<>() {};
-    }
-
-    /** Delivers the envelopes of one caller and channel. */
-    private final class Delivery implements InboundStream.Receiver {
-
-        private final NodeId from;
-        private final Channel channel;
-
-        private final InboundLane lane;
-
-        Delivery(NodeId from, Channel channel, InboundLane lane) {
-            this.from = from;
-            this.channel = channel;
-            this.lane = lane;
-        }
-
-        @Override
-        public boolean isPrompt(List<Envelope> batch) {
-            return inbound.isPrompt(batch);
-        }
-
-        @Override
-        public void deliver(Inflow flow, List<Envelope> batch) {
-            inbound.deliver(from, channel, lane, flow, batch);
-        }
-
-        @Override
-        public void drop(int envelopes) {
-            inbound.drop(from, envelopes);
-        }
-
-        @Override
-        public void ended() {
-            inbound.leave(from);
-        }
     }
 }

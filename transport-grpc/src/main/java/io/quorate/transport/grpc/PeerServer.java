@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
  * The server that peers call: the peer service, health and reflection, with every limit set.
  *
  * <p>Before a handshake succeeds a caller can make this node hold one HTTP/2 flow window, one block
- * of headers, and the calls that {@link StrangersCalls} allows.
+ * of headers, and the calls that {@link AnonymousCallLimit} allows.
  */
 final class PeerServer {
 
@@ -42,7 +42,7 @@ final class PeerServer {
 
     private static final int RESETS_SECONDS = 30;
 
-    private final Local local;
+    private final GrpcContext local;
     private final HostPort address;
     private final Server server;
 
@@ -52,7 +52,7 @@ final class PeerServer {
      * @param address this node's address
      * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Invalid} if it cannot
      */
-    PeerServer(Local local, HostPort address, PeerCalls calls) {
+    PeerServer(GrpcContext local, HostPort address, PeerCalls calls) {
         this.local = local;
         this.address = address;
         try {
@@ -71,7 +71,7 @@ final class PeerServer {
                 NettyServerBuilder.forAddress(bind)
                         .bossEventLoopGroup(local.threads().server())
                         .workerEventLoopGroup(local.threads().server())
-                        .channelType(Threads.serverChannelType())
+                        .channelType(GrpcThreads.serverChannelType())
                         .withOption(ChannelOption.SO_REUSEADDR, true)
                         .withChildOption(ChannelOption.RECVBUF_ALLOCATOR, reads())
                         .directExecutor()
@@ -90,7 +90,7 @@ final class PeerServer {
                         // Callers ping every 10 s at most; see OutboundConnection.
                         .permitKeepAliveTime(5, TimeUnit.SECONDS)
                         .permitKeepAliveWithoutCalls(true)
-                        .addStreamTracerFactory(new StrangersCalls(Wire.DESCRIPTOR.getName()))
+                        .addStreamTracerFactory(new AnonymousCallLimit(Wire.DESCRIPTOR.getName()))
                         .decompressorRegistry(Zstd.decompressors())
                         .addService(calls.service())
                         .addService(health.getHealthService())

@@ -4,40 +4,33 @@ import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;
 import io.quorate.api.Channel;
 import io.quorate.api.Envelope;
-import io.quorate.transport.net.Backoff;
 import io.quorate.transport.net.Link;
 import io.quorate.transport.net.Outbound;
+import io.quorate.transport.net.OutboundState;
 import io.quorate.transport.net.SendQueue;
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /**
- * The way to one peer on one channel: a queue, and a connection that is opened again after each
- * loss.
+ * An {@link Outbound} over a gRPC stream, which is reopened after each failure.
  *
- * <p>All but the queue belongs to one event loop, which also sends: envelopes that are offered
- * while it writes gather into the next batch.
+ * <p>One event loop owns everything except the queue, and also sends; envelopes that are offered
+ * while it writes form the next batch.
  */
 final class StreamOutbound implements Outbound {
 
-    private static final Logger LOG = LoggerFactory.getLogger(StreamOutbound.class);
-
     private final Link link;
     private final Channel channel;
-    private final Local local;
+    private final GrpcContext local;
     private final EventLoop loop;
+    private final OutboundState state;
     private final SendQueue queue;
     private final AtomicBoolean drainScheduled = new AtomicBoolean();
     private final CountDownLatch closed = new CountDownLatch(1);
-    private final Backoff backoff;
     private final int batchBytesMax;
     private final Runnable drain = this::drain;
 
@@ -49,24 +42,18 @@ final class StreamOutbound implements Outbound {
 
     private @Nullable ScheduledFuture<?> nextAttempt;
     private boolean isClosed;
-    private String told = "";
-    private long connectedNanos;
 
-    StreamOutbound(Link link, Channel channel, Local local) {
+    StreamOutbound(Link link, Channel channel, GrpcContext local) {
         this.link = link;
         this.channel = channel;
         this.local = local;
         this.loop = local.threads().sender(channel);
-        this.queue = new SendQueue(local.node().limits(), Wire::itemBytes);
+        this.state = new OutboundState(link, channel, local.node(), Wire::itemBytes);
+        this.queue = state.queue();
         this.batchBytesMax =
                 Math.min(
                         local.settings().batchBytesMax(),
                         Wire.batchBytesMax(local.node().limits()));
-        this.backoff =
-                new Backoff(
-                        local.settings().reconnectMinNanos(),
-                        local.settings().reconnectMaxNanos(),
-                        new SplittableRandom());
     }
 
     // ---- by any thread ----
@@ -94,8 +81,8 @@ final class StreamOutbound implements Outbound {
     public void reconnect() {
         execute(
                 () -> {
-                    backoff.reset();
-                    leave("the address changed");
+                    closeConnection("the address changed");
+                    state.onClosed("the address changed");
                     connect();
                 });
     }
@@ -117,7 +104,8 @@ final class StreamOutbound implements Outbound {
                         () -> {
                             isClosed = true;
                             last = connection;
-                            leave("closed");
+                            closeConnection("closed");
+                            state.onClosed("closed");
                             closed.countDown();
                         });
         if (!accepted) {
@@ -153,10 +141,7 @@ final class StreamOutbound implements Outbound {
         if (isClosed || connection != null) {
             return;
         }
-        if (nextAttempt != null) {
-            nextAttempt.cancel(false);
-            nextAttempt = null;
-        }
+        cancelNextAttempt();
         queue.open();
         OutboundConnection made = new OutboundConnection(this, link, channel, local, loop);
         connection = made;
@@ -166,15 +151,7 @@ final class StreamOutbound implements Outbound {
     /** The handshake on {@code of} succeeded. */
     void onConnected(OutboundConnection of) {
         if (of == connection) {
-            connectedNanos = System.nanoTime();
-            told = "";
-            link.connected(channel);
-            LOG.info(
-                    "node {} is connected to node {} at {} for {}",
-                    local.node().handshake().node(),
-                    link.peer(),
-                    link.address(),
-                    channel);
+            state.onConnected();
             drain();
         }
     }
@@ -190,44 +167,24 @@ final class StreamOutbound implements Outbound {
         if (of != connection) {
             return;
         }
-        if (of.isEstablished()
-                && System.nanoTime() - connectedNanos > local.settings().reconnectMaxNanos()) {
-            backoff.reset();
-        }
-        long wait = backoff.next();
-        tell(why, wait);
-        leave(why);
-        nextAttempt = loop.schedule(this::connect, wait, TimeUnit.NANOSECONDS);
+        closeConnection(why);
+        nextAttempt = loop.schedule(this::connect, state.onFailed(why), TimeUnit.NANOSECONDS);
     }
 
-    /** Logs each reason once, until it changes. */
-    private void tell(String why, long waitNanos) {
-        Level level = why.equals(told) ? Level.DEBUG : Level.INFO;
-        told = why;
-        LOG.atLevel(level)
-                .log(
-                        "node {} has no connection to node {} at {} for {}, tries again in {} ms:"
-                                + " {}",
-                        local.node().handshake().node(),
-                        link.peer(),
-                        link.address(),
-                        channel,
-                        TimeUnit.NANOSECONDS.toMillis(waitNanos),
-                        why);
-    }
-
-    private void leave(String why) {
-        OutboundConnection left = connection;
+    private void closeConnection(String why) {
+        OutboundConnection previous = connection;
         connection = null;
-        link.dropped(queue.close());
-        if (left != null) {
-            left.close(why);
+        if (previous != null) {
+            previous.close(why);
         }
+        cancelNextAttempt();
+    }
+
+    private void cancelNextAttempt() {
         if (nextAttempt != null) {
             nextAttempt.cancel(false);
             nextAttempt = null;
         }
-        link.disconnected(channel, why);
     }
 
     private void drain() {

@@ -70,7 +70,7 @@ final class Impostor {
                         outcome.complete(String.valueOf(status.getDescription()));
                     }
                 },
-                Hellos.toMetadata(
+                GreetingCodec.toMetadata(
                         new Greeting(TransportRig.handshake(claimed), Optional.of(to), 1_000)));
         call.request(1);
         try {

@@ -15,6 +15,7 @@ import io.quorate.transport.grpc.v1.Batch;
 import io.quorate.transport.grpc.v1.Beat;
 import io.quorate.transport.grpc.v1.Item;
 import io.quorate.transport.net.InboundLane;
+import io.quorate.transport.net.InboundSession;
 import io.quorate.transport.net.Inflow;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,11 +36,14 @@ class InboundStreamTest {
     private final InboundStream newerStream = stream(newerCall, newer);
 
     private InboundStream stream(Call call, Received received) {
-        return new InboundStream(
-                call,
-                new BatchReader(TransportRig.CLUSTER, ONE, TWO, 1_000),
-                received,
-                workers::add);
+        InboundStream stream =
+                new InboundStream(
+                        call,
+                        new BatchReader(TransportRig.CLUSTER, ONE, TWO, 1_000),
+                        received,
+                        workers::add);
+        received.open(stream);
+        return stream;
     }
 
     /** Records its calls. */
@@ -74,7 +78,8 @@ class InboundStreamTest {
         }
     }
 
-    private final class Received implements InboundStream.Receiver {
+    private final class Received implements InboundSession {
+        private Inflow flow;
         private final List<Integer> groups = new ArrayList<>();
         private Consumer<Envelope> also = envelope -> {};
         private boolean prompt = true;
@@ -82,12 +87,17 @@ class InboundStreamTest {
         private int ended;
 
         @Override
+        public void open(Inflow connection) {
+            flow = connection;
+        }
+
+        @Override
         public boolean isPrompt(List<Envelope> batch) {
             return prompt;
         }
 
         @Override
-        public void deliver(Inflow flow, List<Envelope> batch) {
+        public void deliver(List<Envelope> batch) {
             lane.deliver(flow, isNewest -> batch.forEach(one -> take(one, isNewest)));
         }
 
@@ -106,7 +116,7 @@ class InboundStreamTest {
         }
 
         @Override
-        public void ended() {
+        public void close() {
             ended++;
         }
     }

@@ -47,7 +47,8 @@ class PingTest {
     }
 
     private static Metadata greeting() {
-        return Hellos.toMetadata(new Greeting(handshake(TWO), Optional.empty(), KEEPALIVE_MILLIS));
+        return GreetingCodec.toMetadata(
+                new Greeting(handshake(TWO), Optional.empty(), KEEPALIVE_MILLIS));
     }
 
     private void answer(RawBatch ping, ServerCall<RawBatch, Beat> call) {

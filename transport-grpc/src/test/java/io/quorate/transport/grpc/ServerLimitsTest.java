@@ -86,7 +86,7 @@ class ServerLimitsTest {
     }
 
     private static Metadata greeting() {
-        return Hellos.toMetadata(
+        return GreetingCodec.toMetadata(
                 new Greeting(TransportRig.handshake(ONE), Optional.of(TWO), 1_000));
     }
 

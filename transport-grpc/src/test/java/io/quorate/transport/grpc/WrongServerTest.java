@@ -61,7 +61,7 @@ class WrongServerTest {
     void anotherNodeIsRefused() throws IOException {
         Greeting three = new Greeting(handshake(THREE), Optional.empty(), 1_000);
         assertRefused(
-                callServerThatAnswers(Hellos.toMetadata(three)),
+                callServerThatAnswers(GreetingCodec.toMetadata(three)),
                 "wrong node: expected '2', found '3'");
     }
 

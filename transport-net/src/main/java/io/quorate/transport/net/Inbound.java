@@ -7,6 +7,7 @@ import io.quorate.api.Envelope;
 import io.quorate.api.NodeId;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -44,6 +45,72 @@ public final class Inbound {
     /** This node. */
     public LocalNode local() {
         return local;
+    }
+
+    /**
+     * Admits a new connection. Before this call, read nothing from it but the greeting.
+     *
+     * <p>This combines {@link #refusal}, {@link #enter}, {@link #entered} and {@link #leave}.
+     *
+     * @param proven the identity in the caller's TLS certificate, if there is one
+     * @throws CallerRefusedException if the caller does not belong to this cluster, or too many
+     *     nodes that are not peers are connected
+     */
+    public InboundSession admit(
+            Greeting theirs, Optional<CertificateIdentity> proven, Channel channel)
+            throws CallerRefusedException {
+        Optional<String> refusal = refusal(theirs, proven);
+        if (refusal.isPresent()) {
+            throw new CallerRefusedException(refusal.get());
+        }
+        NodeId from = theirs.handshake().node();
+        Optional<InboundLane> lane = enter(from, channel);
+        if (lane.isEmpty()) {
+            throw new CallerRefusedException(
+                    "too many connections from nodes that are not members");
+        }
+        return new Session(from, channel, lane.get());
+    }
+
+    private final class Session implements InboundSession {
+        private final NodeId from;
+        private final Channel channel;
+        private final InboundLane lane;
+        private volatile @Nullable Inflow flow;
+
+        Session(NodeId from, Channel channel, InboundLane lane) {
+            this.from = from;
+            this.channel = channel;
+            this.lane = lane;
+        }
+
+        @Override
+        public void open(Inflow connection) {
+            flow = connection;
+            lane.take(connection);
+            entered(from);
+        }
+
+        @Override
+        public boolean isPrompt(List<Envelope> batch) {
+            return Inbound.this.isPrompt(batch);
+        }
+
+        @Override
+        public void deliver(List<Envelope> batch) {
+            Inflow opened = Objects.requireNonNull(flow, "the session is not open");
+            Inbound.this.deliver(from, channel, lane, opened, batch);
+        }
+
+        @Override
+        public void drop(int envelopes) {
+            Inbound.this.drop(from, envelopes);
+        }
+
+        @Override
+        public void close() {
+            leave(from);
+        }
     }
 
     /**

@@ -26,9 +26,14 @@ public record LocalNode(Handshake handshake, NetSettings settings, TransportLimi
     }
 
     /**
-     * How long the other side of a connection may be silent, in nanoseconds: as set here, but not
-     * less than two of its beats.
+     * How long a read may wait for the other side: {@code keepalive_timeout}, but at least two of
+     * the other side's keep-alive intervals.
      */
+    public int readTimeoutMillis(Greeting theirs) {
+        return Math.toIntExact(TimeUnit.NANOSECONDS.toMillis(patienceNanos(theirs)));
+    }
+
+    /** {@link #readTimeoutMillis} in nanoseconds. */
     public long patienceNanos(Greeting theirs) {
         return Math.max(
                 settings.keepaliveTimeoutNanos(),

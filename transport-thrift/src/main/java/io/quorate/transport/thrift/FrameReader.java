@@ -27,7 +27,7 @@ final class FrameReader {
 
     private final TransportLimits limits;
     private final BatchReader batches;
-    private long asked;
+    private long ping;
 
     FrameReader(ClusterId cluster, NodeId from, NodeId to, TransportLimits limits) {
         this.limits = limits;
@@ -40,8 +40,8 @@ final class FrameReader {
      * @throws TException if it is no call of the protocol, or an invalid one
      */
     List<Envelope> read(byte[] frame) throws TException {
-        asked = 0;
-        TProtocol in = Wire.reading(frame);
+        ping = 0;
+        TProtocol in = Wire.reader(frame);
         TMessage message = in.readMessageBegin();
         if (message.type != TMessageType.ONEWAY) {
             throw invalid("a message of type " + message.type + " where only oneway calls are");
@@ -50,7 +50,7 @@ final class FrameReader {
             case "beat":
                 PeerService.beat_args beat = new PeerService.beat_args();
                 beat.read(in);
-                asked = beat.asked;
+                ping = beat.asked;
                 return List.of();
             case "deliver":
                 return batches.argument(in);
@@ -64,8 +64,8 @@ final class FrameReader {
     }
 
     /** The question in the frame that was read last; 0 if there is none. */
-    long asked() {
-        return asked;
+    long ping() {
+        return ping;
     }
 
     private static String shown(String name) {
@@ -90,7 +90,7 @@ final class FrameReader {
         if (unpack(packed.zstd, plain) != size) {
             throw invalid("a compressed batch that does not unpack to its " + size + " bytes");
         }
-        return Wire.reading(plain);
+        return Wire.reader(plain);
     }
 
     /**

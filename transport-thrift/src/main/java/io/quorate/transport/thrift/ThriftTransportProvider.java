@@ -63,6 +63,9 @@ public final class ThriftTransportProvider implements TransportProvider {
                 settings.tls()
                         .map(files -> new Tls(files, identity, settings.tlsHostName()))
                         .orElse(null);
-        return new NetTransport(context, settings, new ThriftNetwork(tls));
+        return new NetTransport(
+                context,
+                settings,
+                (address, inbound) -> ThriftProtocol.start(address, inbound, tls));
     }
 }

@@ -50,7 +50,7 @@ final class Tls {
     }
 
     /** The caller's end of a connection to {@code address}. */
-    SSLSocket calling(Socket connected, HostPort address) throws IOException {
+    SSLSocket client(Socket connected, HostPort address) throws IOException {
         SSLSocket socket = layer(connected, address.host(), address.port());
         socket.setUseClientMode(true);
         SSLParameters parameters = socket.getSSLParameters();
@@ -63,7 +63,7 @@ final class Tls {
     }
 
     /** The called end of a connection. */
-    SSLSocket called(Socket accepted) throws IOException {
+    SSLSocket server(Socket accepted) throws IOException {
         SSLSocket socket =
                 layer(accepted, accepted.getInetAddress().getHostAddress(), accepted.getPort());
         socket.setUseClientMode(false);

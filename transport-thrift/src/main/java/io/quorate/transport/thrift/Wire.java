@@ -52,7 +52,7 @@ final class Wire {
     }
 
     /** Reads from {@code bytes} and never takes memory beyond their size for anything in them. */
-    static TProtocol reading(byte[] bytes) throws TException {
+    static TProtocol reader(byte[] bytes) throws TException {
         TConfiguration bounds = new TConfiguration(bytes.length, bytes.length, DEPTH_MAX);
         return new TCompactProtocol(
                 new TMemoryInputTransport(bounds, bytes), bytes.length, ITEMS_MAX);

@@ -115,11 +115,11 @@ class FrameTest {
     @Example
     void aBeatDeliversNothing() throws TException {
         assertThat(READER.read(frame(client -> client.beat(0)))).isEmpty();
-        assertThat(READER.asked()).isZero();
+        assertThat(READER.ping()).isZero();
         assertThat(READER.read(frame(client -> client.beat(Long.MIN_VALUE)))).isEmpty();
-        assertThat(READER.asked()).isEqualTo(Long.MIN_VALUE);
+        assertThat(READER.ping()).isEqualTo(Long.MIN_VALUE);
         READER.read(deliver(List.of()));
-        assertThat(READER.asked()).isZero();
+        assertThat(READER.ping()).isZero();
     }
 
     /** The bytes on the wire, which other versions and languages rely on. */
@@ -325,17 +325,17 @@ class FrameTest {
                         TransportRig.handshake(TransportRig.ONE),
                         Optional.of(TransportRig.TWO),
                         1_000);
-        byte[] frame = frame(client -> client.send_hello(Hellos.of(said, Channel.BULK)));
+        byte[] frame = frame(client -> client.send_hello(GreetingCodec.encode(said, Channel.BULK)));
         mutate(
                 frame,
                 100_000,
                 64 << 10,
                 bytes -> {
-                    var in = Wire.reading(bytes);
+                    var in = Wire.reader(bytes);
                     in.readMessageBegin();
                     PeerService.hello_args args = new PeerService.hello_args();
                     args.read(in);
-                    Hellos.greeting(args.hello);
+                    GreetingCodec.greeting(args.hello);
                 });
     }
 

@@ -20,6 +20,7 @@ import io.quorate.api.NodeId;
 import io.quorate.api.Transport;
 import io.quorate.testkit.transport.TransportRig;
 import io.quorate.transport.net.Inbound;
+import io.quorate.transport.net.SocketNetwork;
 import io.quorate.transport.thrift.v1.Answer;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -180,11 +181,13 @@ class ServerLimitsTest {
             for (int i = 0; i < 500; i++) {
                 idle.add(new Socket(InetAddress.getLoopbackAddress(), where.port()));
             }
-            await("strangers to be thrown out", () -> threads() <= PeerServer.GREETING_MAX + 8);
+            await(
+                    "strangers to be thrown out",
+                    () -> threads() <= SocketNetwork.HANDSHAKING_MAX + 8);
             try (StockClient caller = new StockClient(patient.address())) {
                 assertThat(caller.hello(ONE, THREE).getRefusal()).isNull();
             }
-            assertThat(threads()).isGreaterThan(PeerServer.GREETING_MAX / 2);
+            assertThat(threads()).isGreaterThan(SocketNetwork.HANDSHAKING_MAX / 2);
         } finally {
             for (Socket socket : idle) {
                 socket.close();
@@ -194,7 +197,7 @@ class ServerLimitsTest {
 
     private static long threads() {
         return Thread.getAllStackTraces().keySet().stream()
-                .filter(thread -> thread.getName().equals("thrift-3-called"))
+                .filter(thread -> thread.getName().equals("thrift-3-inbound"))
                 .count();
     }
 

@@ -29,7 +29,7 @@ final class StockClient implements AutoCloseable {
     StockClient(String address, @Nullable Tls tls) throws IOException, TException {
         HostPort where = HostPort.parse(address);
         Socket raw = new Socket(where.host(), where.port());
-        socket = tls == null ? raw : tls.calling(raw, where);
+        socket = tls == null ? raw : tls.client(raw, where);
         socket.setSoTimeout(30_000);
         client =
                 new PeerService.Client(
@@ -46,7 +46,7 @@ final class StockClient implements AutoCloseable {
 
     Answer hello(NodeId claimed, NodeId to) throws TException {
         return client.hello(
-                Hellos.of(
+                GreetingCodec.encode(
                         new Greeting(TransportRig.handshake(claimed), Optional.of(to), 1_000),
                         Channel.MESSAGES));
     }

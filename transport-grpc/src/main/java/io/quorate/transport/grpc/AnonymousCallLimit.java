@@ -8,7 +8,7 @@ import io.grpc.Status;
  * Bounds the calls to health and reflection. Everybody may call these without a handshake, and they
  * need few bytes. The bound of a single message is that of the whole server.
  */
-final class StrangersCalls extends ServerStreamTracer.Factory {
+final class AnonymousCallLimit extends ServerStreamTracer.Factory {
 
     /** Bytes of all messages of one call. */
     static final int BYTES_MAX = 16 << 10;
@@ -22,7 +22,7 @@ final class StrangersCalls extends ServerStreamTracer.Factory {
      *
      * @param service the service that needs a handshake before it reads anything
      */
-    StrangersCalls(String service) {
+    AnonymousCallLimit(String service) {
         unbounded = service + "/";
     }
 

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param tls the encryption; null for none
  * @param threads the threads
  */
-record Local(LocalNode node, @Nullable Tls tls, Threads threads) {
+record GrpcContext(LocalNode node, @Nullable Tls tls, GrpcThreads threads) {
 
     NetSettings settings() {
         return node.settings();

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class PulseTest {
+class AlignedTimerTest {
 
     private static final long INTERVAL = 1_000;
 
@@ -37,8 +37,8 @@ class PulseTest {
         loop.shutdownNow();
     }
 
-    private Pulse begin(String name) {
-        return Pulse.begin(loop, () -> now, INTERVAL, () -> runs.add(name + now));
+    private AlignedTimer begin(String name) {
+        return AlignedTimer.begin(loop, () -> now, INTERVAL, () -> runs.add(name + now));
     }
 
     /** Each timer runs a little late. */
@@ -66,7 +66,7 @@ class PulseTest {
 
     @Test
     void endsForGood() {
-        Pulse pulse = begin("a");
+        AlignedTimer pulse = begin("a");
         pass(1_000);
         pulse.end();
         pass(5_000);

@@ -12,11 +12,11 @@ import org.apache.thrift.protocol.TProtocolException;
 import org.jspecify.annotations.Nullable;
 
 /** Greetings as Thrift carries them, with the channel of the connection. */
-final class Hellos {
+final class GreetingCodec {
 
-    private Hellos() {}
+    private GreetingCodec() {}
 
-    static Hello of(Greeting greeting, Channel channel) {
+    static Hello encode(Greeting greeting, Channel channel) {
         Handshake handshake = greeting.handshake();
         UUID incarnation = handshake.incarnation();
         return new Hello(

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 /** Netty's native code is used where it exists, and is not needed elsewhere. */
-class NativeHalvesTest {
+class NativeLibrariesTest {
 
     /** Prints the classes that are used without native code. */
     static final class WithoutNative {
@@ -25,8 +25,8 @@ class NativeHalvesTest {
         public static void main(String[] args) throws SSLException {
             System.setProperty("io.netty.transport.noNative", "true");
             System.setProperty("io.netty.handler.ssl.noOpenSsl", "true");
-            System.out.println(Threads.channelType().getSimpleName());
-            System.out.println(Threads.serverChannelType().getSimpleName());
+            System.out.println(GrpcThreads.channelType().getSimpleName());
+            System.out.println(GrpcThreads.serverChannelType().getSimpleName());
             System.out.println(clientContext() instanceof OpenSslContext);
         }
     }
@@ -34,8 +34,8 @@ class NativeHalvesTest {
     @Test
     @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
     void onLinuxSocketsAndTlsAreNative() throws SSLException {
-        assertThat(Threads.channelType()).isEqualTo(EpollSocketChannel.class);
-        assertThat(Threads.serverChannelType()).isEqualTo(EpollServerSocketChannel.class);
+        assertThat(GrpcThreads.channelType()).isEqualTo(EpollSocketChannel.class);
+        assertThat(GrpcThreads.serverChannelType()).isEqualTo(EpollServerSocketChannel.class);
         assertThat(clientContext()).isInstanceOf(OpenSslContext.class);
     }
 

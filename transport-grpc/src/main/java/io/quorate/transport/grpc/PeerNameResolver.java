@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Looks up the host of a peer, once for each connection. Unlike gRPC's own resolver, it accepts
  * every name that the machine can resolve, such as {@code my_db}.
  */
-final class PeerHost extends NameResolver {
+final class PeerNameResolver extends NameResolver {
 
     private static final String SCHEME = "quorate-peer";
 
@@ -34,7 +34,7 @@ final class PeerHost extends NameResolver {
     private final Args args;
     private final Executor threads;
 
-    private PeerHost(HostPort peer, Args args) {
+    private PeerNameResolver(HostPort peer, Args args) {
         this.peer = peer;
         this.args = args;
         this.threads = Objects.requireNonNull(args.getOffloadExecutor());
@@ -115,7 +115,7 @@ final class PeerHost extends NameResolver {
         @Override
         public @Nullable NameResolver newNameResolver(URI target, Args args) {
             return target.getScheme().equals(SCHEME)
-                    ? new PeerHost(HostPort.parse(target.getPath().substring(1)), args)
+                    ? new PeerNameResolver(HostPort.parse(target.getPath().substring(1)), args)
                     : null;
         }
     }

@@ -14,6 +14,8 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.quorate.transport.net.LocalNode;
+import io.quorate.transport.net.TransportThreads;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.SynchronousQueue;
@@ -25,7 +27,7 @@ import java.util.concurrent.TimeUnit;
  * The threads of one transport: one that serves callers and sends messages, one that sends bulk,
  * and workers that call listeners which may block: one for each stream with something to deliver.
  */
-final class Threads {
+final class GrpcThreads {
 
     private static final int WORKERS_MAX = 256;
 
@@ -34,34 +36,22 @@ final class Threads {
 
     private static final boolean EPOLL = Epoll.isAvailable();
 
-    /** A thread that calls listeners. */
-    private static final class Worker extends Thread {
-        Worker(Runnable task, String name) {
-            super(task, name);
-            setDaemon(true);
-        }
-    }
-
     private final EventLoopGroup messages;
     private final EventLoopGroup bulk;
     private final List<EventLoopGroup> loops;
+    private final TransportThreads blocking;
     private final ThreadPoolExecutor workers;
 
-    Threads(String name) {
+    GrpcThreads(LocalNode local) {
+        String name = "grpc-" + local.handshake().node();
         IoHandlerFactory io = EPOLL ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
         messages = new MultiThreadIoEventLoopGroup(1, daemons(name + "-messages"), io);
         bulk = new MultiThreadIoEventLoopGroup(1, daemons(name + "-bulk"), io);
         loops = List.of(messages, bulk);
-        workers =
-                new ThreadPoolExecutor(
-                        0,
-                        WORKERS_MAX,
-                        10,
-                        TimeUnit.SECONDS,
-                        new SynchronousQueue<>(),
-                        task -> new Worker(task, name + "-worker"),
-                        // Slower, but nothing is lost when every worker is busy.
-                        new ThreadPoolExecutor.CallerRunsPolicy());
+        blocking = new TransportThreads("grpc", local);
+        workers = blocking.pool("worker", 0, WORKERS_MAX, new SynchronousQueue<>());
+        // If every worker is busy, the event loop delivers: that is slower, but loses nothing.
+        workers.setRejectedExecutionHandler(new ThreadPoolExecutor.CallerRunsPolicy());
     }
 
     private static ThreadFactory daemons(String name) {
@@ -97,14 +87,9 @@ final class Threads {
      * go first: their last tasks may need the others.
      */
     void close(long deadlineNanos) {
-        workers.shutdownNow();
+        blocking.close(deadlineNanos - LAST_NANOS);
+        loops.forEach(group -> group.shutdownGracefully(0, LAST_NANOS, TimeUnit.NANOSECONDS));
         try {
-            if (!(Thread.currentThread() instanceof Worker)) {
-                workers.awaitTermination(left(deadlineNanos - LAST_NANOS), TimeUnit.NANOSECONDS);
-            }
-            for (EventLoopGroup group : loops) {
-                group.shutdownGracefully(0, LAST_NANOS, TimeUnit.NANOSECONDS);
-            }
             for (EventLoopGroup group : loops) {
                 group.awaitTermination(left(deadlineNanos), TimeUnit.NANOSECONDS);
             }

@@ -11,7 +11,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Greetings as gRPC carries them: in the headers, and in the trailers of a refusal. */
-final class Hellos {
+final class GreetingCodec {
 
     /** Larger ones are ignored. */
     static final int BYTES_MAX = 1_024;
@@ -19,7 +19,7 @@ final class Hellos {
     private static final Metadata.Key<byte[]> KEY =
             Metadata.Key.of("quorate-hello-bin", Metadata.BINARY_BYTE_MARSHALLER);
 
-    private Hellos() {}
+    private GreetingCodec() {}
 
     static Metadata toMetadata(Greeting greeting) {
         Handshake handshake = greeting.handshake();

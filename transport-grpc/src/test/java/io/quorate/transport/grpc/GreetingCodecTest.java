@@ -17,7 +17,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /** Greetings arrive as they were sent, and invalid ones are refused. */
-class HellosTest {
+class GreetingCodecTest {
 
     private static final Metadata.Key<byte[]> KEY =
             Metadata.Key.of("quorate-hello-bin", Metadata.BINARY_BYTE_MARSHALLER);
@@ -40,18 +40,19 @@ class HellosTest {
                 new Greeting[] {
                     greeting(ONE, TWO), new Greeting(extreme, Optional.empty(), 60_000)
                 }) {
-            assertThat(Hellos.of(Hellos.toMetadata(said))).contains(said);
-            assertThat(Hellos.toMetadata(said).get(KEY)).hasSizeLessThan(Hellos.BYTES_MAX);
+            assertThat(GreetingCodec.of(GreetingCodec.toMetadata(said))).contains(said);
+            assertThat(GreetingCodec.toMetadata(said).get(KEY))
+                    .hasSizeLessThan(GreetingCodec.BYTES_MAX);
         }
     }
 
     @Test
     void nonsenseIsNoGreeting() {
-        assertThat(Hellos.of(null)).isEmpty();
-        assertThat(Hellos.of(new Metadata())).isEmpty();
+        assertThat(GreetingCodec.of(null)).isEmpty();
+        assertThat(GreetingCodec.of(new Metadata())).isEmpty();
         Metadata large = new Metadata();
-        large.put(KEY, new byte[Hellos.BYTES_MAX + 1]);
-        assertThat(Hellos.of(large)).isEmpty();
+        large.put(KEY, new byte[GreetingCodec.BYTES_MAX + 1]);
+        assertThat(GreetingCodec.of(large)).isEmpty();
         Hello good =
                 Hello.newBuilder()
                         .setCluster("c")
@@ -73,12 +74,12 @@ class HellosTest {
     }
 
     private static Optional<Greeting> decoded(Hello.Builder hello) {
-        return Hellos.decode(hello.build().toByteArray());
+        return GreetingCodec.decode(hello.build().toByteArray());
     }
 
     @Test
     void mutatedGreetingsAreDecodedOrNot() {
-        byte[] original = Hellos.toMetadata(greeting(ONE, TWO)).get(KEY);
+        byte[] original = GreetingCodec.toMetadata(greeting(ONE, TWO)).get(KEY);
         SplittableRandom random = new SplittableRandom(3);
         int decoded = 0;
         for (int round = 0; round < 200_000; round++) {
@@ -86,7 +87,7 @@ class HellosTest {
             for (int i = random.nextInt(1, 4); i > 0; i--) {
                 mutated[random.nextInt(mutated.length)] = (byte) random.nextInt();
             }
-            decoded += Hellos.decode(mutated).isPresent() ? 1 : 0;
+            decoded += GreetingCodec.decode(mutated).isPresent() ? 1 : 0;
         }
         assertThat(decoded).isBetween(1_000, 190_000);
     }

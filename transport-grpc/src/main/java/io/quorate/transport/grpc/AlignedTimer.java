@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * an idle node wakes up once for the tasks of all its connections. The first interval is a part of
  * one.
  */
-final class Pulse {
+final class AlignedTimer {
 
     private final ScheduledExecutorService loop;
     private final LongSupplier clock;
@@ -20,7 +20,7 @@ final class Pulse {
     private @Nullable ScheduledFuture<?> next;
     private boolean ended;
 
-    private Pulse(
+    private AlignedTimer(
             ScheduledExecutorService loop, LongSupplier clock, long intervalNanos, Runnable task) {
         this.loop = loop;
         this.clock = clock;
@@ -28,16 +28,16 @@ final class Pulse {
         this.task = task;
     }
 
-    static Pulse begin(ScheduledExecutorService loop, long intervalNanos, Runnable task) {
+    static AlignedTimer begin(ScheduledExecutorService loop, long intervalNanos, Runnable task) {
         return begin(loop, System::nanoTime, intervalNanos, task);
     }
 
     /**
      * @param clock the time in nanoseconds
      */
-    static Pulse begin(
+    static AlignedTimer begin(
             ScheduledExecutorService loop, LongSupplier clock, long intervalNanos, Runnable task) {
-        Pulse begun = new Pulse(loop, clock, intervalNanos, task);
+        AlignedTimer begun = new AlignedTimer(loop, clock, intervalNanos, task);
         begun.schedule();
         return begun;
     }

@@ -21,7 +21,7 @@ import org.apache.thrift.protocol.TCompactProtocol;
 import org.junit.jupiter.api.Test;
 
 /** Greetings arrive as they were sent, and invalid ones are refused. */
-class HellosTest {
+class GreetingCodecTest {
 
     private static Greeting greeting(NodeId from, NodeId to) {
         return new Greeting(handshake(from), Optional.of(to), 1_000);
@@ -38,12 +38,12 @@ class HellosTest {
                         -1,
                         Integer.MAX_VALUE);
         Greeting longest = new Greeting(extreme, Optional.empty(), 60_000);
-        Hello called = Hellos.of(greeting(ONE, TWO), Channel.MESSAGES);
-        assertThat(Hellos.greeting(called)).isEqualTo(greeting(ONE, TWO));
-        assertThat(Hellos.channel(called)).isEqualTo(Channel.MESSAGES);
-        Hello large = Hellos.of(longest, Channel.BULK);
-        assertThat(Hellos.greeting(large)).isEqualTo(longest);
-        assertThat(Hellos.channel(large)).isEqualTo(Channel.BULK);
+        Hello called = GreetingCodec.encode(greeting(ONE, TWO), Channel.MESSAGES);
+        assertThat(GreetingCodec.greeting(called)).isEqualTo(greeting(ONE, TWO));
+        assertThat(GreetingCodec.channel(called)).isEqualTo(Channel.MESSAGES);
+        Hello large = GreetingCodec.encode(longest, Channel.BULK);
+        assertThat(GreetingCodec.greeting(large)).isEqualTo(longest);
+        assertThat(GreetingCodec.channel(large)).isEqualTo(Channel.BULK);
         assertThat(new TSerializer(new TCompactProtocol.Factory()).serialize(large))
                 .hasSizeLessThan(Wire.HELLO_BYTES_MAX / 2);
     }
@@ -62,12 +62,12 @@ class HellosTest {
         assertNonsense(hello -> hello.setKeepaliveMillis(0));
         assertNonsense(hello -> hello.setKeepaliveMillis(60_001));
         assertNonsense(hello -> hello.setLane(null));
-        assertThatThrownBy(() -> Hellos.greeting(null)).isInstanceOf(TException.class);
+        assertThatThrownBy(() -> GreetingCodec.greeting(null)).isInstanceOf(TException.class);
     }
 
     private static void assertNonsense(Consumer<Hello> change) {
-        Hello hello = Hellos.of(greeting(ONE, TWO), Channel.MESSAGES);
+        Hello hello = GreetingCodec.encode(greeting(ONE, TWO), Channel.MESSAGES);
         change.accept(hello);
-        assertThatThrownBy(() -> Hellos.greeting(hello)).isInstanceOf(TException.class);
+        assertThatThrownBy(() -> GreetingCodec.greeting(hello)).isInstanceOf(TException.class);
     }
 }

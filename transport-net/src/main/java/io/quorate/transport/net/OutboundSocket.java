@@ -1,0 +1,198 @@
+package io.quorate.transport.net;
+
+import io.quorate.api.Channel;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
+import io.quorate.api.Envelope;
+import io.quorate.api.HostPort;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One connection attempt of a {@link SocketOutbound}, from dialing until the connection fails. Any
+ * thread can abort it, which never blocks and wakes both the sending and the receiving thread.
+ */
+final class OutboundSocket {
+
+    private final Link link;
+    private final Channel channel;
+    private final SocketNetwork.Parts parts;
+    private final LocalNode local;
+    private final SendQueue queue;
+    private final String address;
+
+    /** The send time of the unanswered ping, which also identifies it; 0 if there is none. */
+    private final AtomicLong ping = new AtomicLong();
+
+    /** The TCP socket below any TLS, whose own close would wait for the peer. Guarded by this. */
+    private @Nullable Socket socket;
+
+    private volatile @Nullable String failure;
+    private volatile boolean isEstablished;
+
+    OutboundSocket(Link link, Channel channel, SocketNetwork.Parts parts, SendQueue queue) {
+        this.link = link;
+        this.channel = channel;
+        this.parts = parts;
+        this.local = parts.local();
+        this.queue = queue;
+        this.address = link.address();
+    }
+
+    /**
+     * Connects and completes the handshake, within {@code connect_timeout}.
+     *
+     * @throws ConsensusException if either node refuses the other
+     */
+    SocketProtocol.Connection connect() throws IOException {
+        long millis = TimeUnit.NANOSECONDS.toMillis(local.settings().connectTimeoutNanos());
+        Runnable timeOut = () -> abort("no handshake within " + millis + " ms");
+        Future<?> timer = parts.threads().timer().schedule(timeOut, millis, TimeUnit.MILLISECONDS);
+        try {
+            HostPort target = HostPort.parse(address);
+            Socket dialed = dial(target);
+            SocketProtocol.Connection connection =
+                    parts.protocol().connect(dialed, target, link, channel);
+            SocketProtocol.HandshakeResponse response =
+                    connection.handshake(local.greeting(Optional.of(link.peer())));
+            check(response);
+            dialed.setSoTimeout(local.readTimeoutMillis(response.greeting()));
+            isEstablished = true;
+            return connection;
+        } finally {
+            timer.cancel(false);
+        }
+    }
+
+    /** Resolves the host again, since it may have moved, and tries its IP addresses in turn. */
+    private Socket dial(HostPort target) throws IOException {
+        IOException problem = new UnknownHostException(target.host());
+        for (InetAddress ip : InetAddress.getAllByName(target.host())) {
+            Socket candidate = newSocket();
+            try {
+                candidate.setTcpNoDelay(true);
+                candidate.connect(new InetSocketAddress(ip, target.port()));
+                return candidate;
+            } catch (IOException e) {
+                problem = e;
+                SocketNetwork.closeQuietly(candidate);
+            }
+        }
+        throw problem;
+    }
+
+    private synchronized Socket newSocket() throws IOException {
+        if (failure != null) {
+            throw new IOException(failure);
+        }
+        socket = new Socket();
+        return socket;
+    }
+
+    private void check(SocketProtocol.HandshakeResponse response) {
+        boolean secure = local.settings().tls().isPresent();
+        Optional<ConsensusError> mismatch =
+                Greeting.refuseCalled(
+                        local.handshake(),
+                        response.greeting(),
+                        link.peer(),
+                        secure,
+                        response.proven());
+        if (mismatch.isPresent()) {
+            throw mismatch.get().asException();
+        }
+        if (response.refusal().isPresent()) {
+            String why = Greeting.printable(response.refusal().get());
+            throw new ConsensusError.Invalid("node " + link.peer() + " refused: " + why)
+                    .asException();
+        }
+    }
+
+    /** Sends batches from the queue, and keep-alives, until the connection fails. */
+    void send(SocketProtocol.Connection connection) throws IOException, InterruptedException {
+        NetSettings settings = local.settings();
+        long keepaliveDueNanos = System.nanoTime();
+        while (failure == null) {
+            List<Envelope> batch = queue.take(settings.batchBytesMax(), settings.keepaliveNanos());
+            if (!batch.isEmpty()) {
+                try {
+                    connection.send(batch);
+                } catch (IOException e) {
+                    link.dropped(batch.size());
+                    throw e;
+                }
+                link.sent(batch);
+            }
+            long now = System.nanoTime();
+            if (batch.isEmpty() || now - keepaliveDueNanos >= 0) {
+                keepaliveDueNanos = now + settings.keepaliveNanos();
+                connection.sendKeepalive(ping.compareAndSet(0, now | 1) ? now | 1 : 0);
+            }
+        }
+    }
+
+    /** Receives the peer's keep-alives and measures round trips, until the connection fails. */
+    void receive(SocketProtocol.Connection connection) {
+        try {
+            while (failure == null) {
+                long echo = connection.receiveKeepalive();
+                if (echo != 0 && ping.compareAndSet(echo, 0) && channel == Channel.MESSAGES) {
+                    link.answered(System.nanoTime() - echo);
+                }
+            }
+        } catch (SocketTimeoutException e) {
+            abort("node " + link.peer() + " is silent although the connection is open");
+        } catch (IOException e) {
+            fail(e);
+        } finally {
+            abort("the keep-alives of node " + link.peer() + " cannot be read");
+        }
+    }
+
+    /** Aborts the connection with a description of {@code e}. */
+    void fail(Throwable e) {
+        if (e instanceof ConsensusException refusal) {
+            abort(refusal.error().message());
+            return;
+        }
+        Throwable cause = e;
+        while (cause.getCause() != null) {
+            cause = cause.getCause();
+        }
+        String text = cause.getMessage() == null ? cause.toString() : cause.getMessage();
+        if (cause instanceof EOFException) {
+            text = "it closed the connection";
+        } else if (cause instanceof UnknownHostException) {
+            text = "unknown host " + text;
+        }
+        abort((isEstablished ? "lost " : "cannot reach ") + address + ": " + text);
+    }
+
+    /** Closes the socket. Only the first call has an effect. */
+    synchronized void abort(String why) {
+        if (failure == null) {
+            failure = why;
+            if (socket != null) {
+                SocketNetwork.closeQuietly(socket);
+            }
+            queue.wake();
+        }
+    }
+
+    /** The reason that the first {@link #abort} was given. */
+    String failure() {
+        return Objects.requireNonNull(failure);
+    }
+}

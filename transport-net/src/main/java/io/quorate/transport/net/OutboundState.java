@@ -1,0 +1,110 @@
+package io.quorate.transport.net;
+
+import io.quorate.api.Channel;
+import io.quorate.api.Envelope;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ToIntFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/**
+ * The part of an {@link Outbound} that is the same for blocking threads and event loops: the send
+ * queue, the back-off between connection attempts, and the reports to the {@link Link} and the log.
+ *
+ * <p>Any thread may use the queue. Only the thread that connects may call the other methods.
+ */
+public final class OutboundState {
+
+    private static final Logger LOG = LoggerFactory.getLogger(OutboundState.class);
+
+    private final Link link;
+    private final Channel channel;
+    private final LocalNode local;
+    private final SendQueue queue;
+    private final Backoff backoff;
+
+    private boolean isConnected;
+    private long connectedNanos;
+    private String loggedReason = "";
+
+    /**
+     * Starts disconnected, with a closed queue.
+     *
+     * @param encodedBytes an upper bound for the size of an envelope in a batch
+     */
+    public OutboundState(
+            Link link, Channel channel, LocalNode local, ToIntFunction<Envelope> encodedBytes) {
+        this.link = link;
+        this.channel = channel;
+        this.local = local;
+        this.queue = new SendQueue(local.limits(), encodedBytes);
+        NetSettings settings = local.settings();
+        this.backoff =
+                new Backoff(
+                        settings.reconnectMinNanos(),
+                        settings.reconnectMaxNanos(),
+                        new SplittableRandom());
+    }
+
+    /** The envelopes that wait to be sent. Open it before each connection attempt. */
+    public SendQueue queue() {
+        return queue;
+    }
+
+    /** Records that the handshake has succeeded. */
+    public void onConnected() {
+        isConnected = true;
+        connectedNanos = System.nanoTime();
+        loggedReason = "";
+        link.connected(channel);
+        LOG.info(
+                "node {} is connected to node {} at {} for {}",
+                local.handshake().node(),
+                link.peer(),
+                link.address(),
+                channel);
+    }
+
+    /**
+     * Records that an attempt has failed or the connection was lost, and drops the queue. A reason
+     * that repeats is logged only at debug level.
+     *
+     * @return how long to wait before the next attempt, in nanoseconds
+     */
+    public long onFailed(String why) {
+        // A peer that accepts connections and drops them at once must not reset the back-off.
+        if (isConnected
+                && System.nanoTime() - connectedNanos > local.settings().reconnectMaxNanos()) {
+            backoff.reset();
+        }
+        long waitNanos = backoff.next();
+        LOG.atLevel(why.equals(loggedReason) ? Level.DEBUG : Level.INFO)
+                .log(
+                        "node {} has no connection to node {} at {} for {}, retries in {} ms: {}",
+                        local.handshake().node(),
+                        link.peer(),
+                        link.address(),
+                        channel,
+                        TimeUnit.NANOSECONDS.toMillis(waitNanos),
+                        why);
+        loggedReason = why;
+        disconnect(why);
+        return waitNanos;
+    }
+
+    /**
+     * Records that this side has closed the connection, drops the queue and resets the back-off.
+     */
+    public void onClosed(String why) {
+        backoff.reset();
+        disconnect(why);
+    }
+
+    private void disconnect(String why) {
+        isConnected = false;
+        link.dropped(queue.close());
+        link.disconnected(channel, why);
+    }
+}
