@@ -5,7 +5,6 @@ import io.quorate.admin.v1.MembersReply;
 import io.quorate.admin.v1.MembersRequest;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.OutcomeUnknownException;
-import io.quorate.kv.client.AdminCalls.Effect;
 import io.quorate.kv.protocol.KvMethod;
 import java.util.Set;
 
@@ -26,11 +25,7 @@ final class EngineCalls {
 
     ClusterEngine present(long deadline) {
         MembersReply reply =
-                calls.ask(
-                        KvMethod.MEMBERS,
-                        MembersRequest.getDefaultInstance(),
-                        Effect.NONE,
-                        deadline);
+                calls.read(KvMethod.MEMBERS, MembersRequest.getDefaultInstance(), deadline);
         if (!reply.hasEngine()) {
             throw new KvClientException(
                     KvErrorCode.INVALID_UNSUPPORTED,
@@ -50,17 +45,16 @@ final class EngineCalls {
 
     private ClusterEngine change(ChangeEngineRequest request, long deadline) {
         boolean mayBeDone = false;
-        while (true) {
+        for (int attempt = 1; ; attempt++) {
             try {
-                return ClusterEngine.of(
-                        calls.ask(KvMethod.CHANGE_ENGINE, request, Effect.SOME, deadline));
+                return ClusterEngine.of(calls.write(KvMethod.CHANGE_ENGINE, request, deadline));
             } catch (OutcomeUnknownException e) {
                 mayBeDone = true;
-                if (!calls.awaitRetry(deadline)) {
+                if (!calls.awaitRetry(attempt, deadline)) {
                     throw e;
                 }
             } catch (KvClientException e) {
-                if (!RETRIABLE.contains(e.code()) || !calls.awaitRetry(deadline)) {
+                if (!RETRIABLE.contains(e.code()) || !calls.awaitRetry(attempt, deadline)) {
                     if (!mayBeDone) {
                         throw e;
                     }

@@ -16,4 +16,15 @@ final class FutureFailure {
         }
         return cause;
     }
+
+    /** Unwraps a failure for rethrowing. An {@link Error} is thrown here. */
+    static RuntimeException unchecked(Throwable failure) {
+        Throwable cause = of(failure);
+        if (cause instanceof Error error) {
+            throw error;
+        }
+        return cause instanceof RuntimeException exception
+                ? exception
+                : new CompletionException(cause);
+    }
 }

@@ -14,7 +14,6 @@ import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.OutcomeUnknownException;
-import io.quorate.kv.client.AdminCalls.Effect;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvStream;
@@ -50,7 +49,7 @@ public final class KvAdmin implements AutoCloseable {
 
     /** Makes a client. Connections are made when they are needed. */
     public static KvAdmin create(KvClientConfig config) {
-        return new KvAdmin(new AdminCalls(config));
+        return new KvAdmin(new AdminCalls(new Calls(config)));
     }
 
     /**
@@ -60,7 +59,7 @@ public final class KvAdmin implements AutoCloseable {
      *     the timeout
      */
     public static KvAdmin create(KvClientConfig config, Supplier<Duration> timeLeft) {
-        return new KvAdmin(new AdminCalls(config, timeLeft));
+        return new KvAdmin(new AdminCalls(new Calls(config, timeLeft)));
     }
 
     /** The members of the cluster, as its leader sees them. */
@@ -70,18 +69,14 @@ public final class KvAdmin implements AutoCloseable {
 
     private ClusterMembers members(long deadline) {
         MembersReply reply =
-                calls.ask(
-                        KvMethod.MEMBERS,
-                        MembersRequest.getDefaultInstance(),
-                        Effect.NONE,
-                        deadline);
+                calls.read(KvMethod.MEMBERS, MembersRequest.getDefaultInstance(), deadline);
         return ClusterMembers.of(reply);
     }
 
     /** The members of the cluster, as one node sees them, also without a leader. */
     public ClusterMembers membersAt(String endpoint) {
         MembersRequest request = MembersRequest.newBuilder().setLocal(true).build();
-        return ClusterMembers.of(calls.askOnly(endpoint, KvMethod.MEMBERS, request));
+        return ClusterMembers.of(calls.callNode(endpoint, KvMethod.MEMBERS, request));
     }
 
     /**
@@ -228,7 +223,7 @@ public final class KvAdmin implements AutoCloseable {
             OptionalLong ifVersion, boolean forced, UnaryOperator<List<Member>> edit) {
         long deadline = calls.deadline();
         boolean mayBeDone = false;
-        while (true) {
+        for (int attempt = 1; ; attempt++) {
             ClusterMembers now = members(deadline, mayBeDone);
             List<Member> wanted = edit.apply(now.membership().members());
             if (wanted.equals(now.membership().members())) {
@@ -237,15 +232,15 @@ public final class KvAdmin implements AutoCloseable {
             requireVersion(now.membership().version(), ifVersion);
             try {
                 ChangeMembersRequest request = request(now, wanted, forced);
-                calls.ask(KvMethod.CHANGE_MEMBERS, request, Effect.SOME, deadline);
+                calls.write(KvMethod.CHANGE_MEMBERS, request, deadline);
             } catch (KvClientException e) {
-                if (!RETRIABLE.contains(e.code()) || !calls.awaitRetry(deadline)) {
+                if (!RETRIABLE.contains(e.code()) || !calls.awaitRetry(attempt, deadline)) {
                     throw inDoubt(e, mayBeDone);
                 }
                 continue;
             } catch (OutcomeUnknownException e) {
                 mayBeDone = true;
-                if (!calls.awaitRetry(deadline)) {
+                if (!calls.awaitRetry(attempt, deadline)) {
                     throw e;
                 }
                 continue;
@@ -314,7 +309,7 @@ public final class KvAdmin implements AutoCloseable {
                         .setTarget(target.map(NodeId::value).orElse(0))
                         .build();
         TransferLeadershipReply reply =
-                calls.ask(KvMethod.TRANSFER_LEADERSHIP, request, Effect.SOME, calls.deadline());
+                calls.write(KvMethod.TRANSFER_LEADERSHIP, request, calls.deadline());
         return reply.getLeader() == 0
                 ? Optional.empty()
                 : Optional.of(NodeId.of(reply.getLeader()));
@@ -345,7 +340,7 @@ public final class KvAdmin implements AutoCloseable {
     /** Lets the node at an endpoint take a snapshot of its state, and returns its position. */
     public long snapshotAt(String endpoint) {
         TakeSnapshotReply reply =
-                calls.askOnly(
+                calls.callNode(
                         endpoint, KvMethod.TAKE_SNAPSHOT, TakeSnapshotRequest.getDefaultInstance());
         return reply.getPosition();
     }
@@ -384,7 +379,7 @@ public final class KvAdmin implements AutoCloseable {
                 part = parts.next(calls.timeout(), requireAnswer);
             }
         } catch (KvFailure failure) {
-            throw AdminCalls.exception(endpoint, failure, Effect.NONE);
+            throw AdminCalls.exception(endpoint, request, failure);
         } finally {
             stream.cancel();
         }

@@ -8,7 +8,6 @@ import io.quorate.api.Bytes;
 import io.quorate.api.ReadMode;
 import io.quorate.kv.Fault;
 import io.quorate.kv.KvCommand;
-import io.quorate.kv.KvEntry;
 import io.quorate.kv.KvOperation;
 import io.quorate.kv.KvStatistics;
 import io.quorate.kv.Mutation;
@@ -22,7 +21,6 @@ import io.quorate.kv.program.TimeToLive;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.v1.ClusterHealthReply;
 import io.quorate.kv.v1.ClusterHealthRequest;
-import io.quorate.kv.v1.Entry;
 import io.quorate.kv.v1.GetRequest;
 import io.quorate.kv.v1.ListColumnFamiliesRequest;
 import io.quorate.kv.v1.PingRequest;
@@ -38,7 +36,6 @@ import io.quorate.kv.v1.StatusRequest;
 import io.quorate.kv.v1.WriteReply;
 import io.quorate.kv.v1.WriteRequest;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -67,7 +64,8 @@ public final class KvClient implements AutoCloseable {
 
     private KvClient(Calls calls) {
         this.calls = calls;
-        this.ownSession = new KvSession(calls, calls.lease());
+        calls.routes().prepare();
+        this.ownSession = new KvSession(calls, calls.sessionTimeout());
     }
 
     /**
@@ -184,7 +182,7 @@ public final class KvClient implements AutoCloseable {
      * The servers keep it for a minute after its last command, and for at least twice the timeout.
      */
     public KvSession session() {
-        return session(calls.lease());
+        return session(calls.sessionTimeout());
     }
 
     /**
@@ -344,11 +342,7 @@ public final class KvClient implements AutoCloseable {
     }
 
     private static RangeResult result(RangeReply reply) {
-        List<KvEntry> entries = new ArrayList<>(reply.getEntriesCount());
-        for (Entry entry : reply.getEntriesList()) {
-            entries.add(new KvEntry(bytes(entry.getKey()), bytes(entry.getValue())));
-        }
-        return new RangeResult(entries, reply.getHasMore());
+        return new RangeResult(Requests.entries(reply), reply.getHasMore());
     }
 
     /**

@@ -18,13 +18,15 @@ import java.util.List;
  * @param protocol the name of the protocol that the endpoints speak, such as {@code grpc} or {@code
  *     thrift}; its library must be on the class path
  * @param security TLS, and the token that identifies the client
+ * @param retryPolicy the delays and attempt limits of retries
  */
 public record KvClientConfig(
         List<String> endpoints,
         Duration timeout,
         boolean followLeader,
         String protocol,
-        KvSecurity security) {
+        KvSecurity security,
+        RetryPolicy retryPolicy) {
 
     /** The protocol of a config that names none. */
     public static final String DEFAULT_PROTOCOL = KvProtocol.DEFAULT;
@@ -38,6 +40,16 @@ public record KvClientConfig(
     public KvClientConfig(
             List<String> endpoints, Duration timeout, boolean followLeader, String protocol) {
         this(endpoints, timeout, followLeader, protocol, KvSecurity.NONE);
+    }
+
+    /** Creates a config with the default retry policy. */
+    public KvClientConfig(
+            List<String> endpoints,
+            Duration timeout,
+            boolean followLeader,
+            String protocol,
+            KvSecurity security) {
+        this(endpoints, timeout, followLeader, protocol, security, RetryPolicy.DEFAULT);
     }
 
     public KvClientConfig {
@@ -66,12 +78,13 @@ public record KvClientConfig(
 
     /** The same for one node alone. */
     public KvClientConfig onlyAt(String endpoint) {
-        return new KvClientConfig(List.of(endpoint), timeout, false, protocol, security);
+        return new KvClientConfig(
+                List.of(endpoint), timeout, false, protocol, security, retryPolicy);
     }
 
     /** The same over another protocol. */
     public KvClientConfig over(String other) {
-        return new KvClientConfig(endpoints, timeout, followLeader, other, security);
+        return new KvClientConfig(endpoints, timeout, followLeader, other, security, retryPolicy);
     }
 
     /** The same with TLS. */
@@ -91,7 +104,12 @@ public record KvClientConfig(
 
     /** The same with this security. */
     public KvClientConfig as(KvSecurity other) {
-        return new KvClientConfig(endpoints, timeout, followLeader, protocol, other);
+        return new KvClientConfig(endpoints, timeout, followLeader, protocol, other, retryPolicy);
+    }
+
+    /** Returns a copy with another retry policy. */
+    public KvClientConfig withRetryPolicy(RetryPolicy policy) {
+        return new KvClientConfig(endpoints, timeout, followLeader, protocol, security, policy);
     }
 
     private static void checkEndpoint(String endpoint) {

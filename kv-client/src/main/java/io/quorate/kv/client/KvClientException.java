@@ -1,6 +1,7 @@
 package io.quorate.kv.client;
 
 import io.quorate.kv.KvErrorCode;
+import io.quorate.kv.protocol.KvFailure;
 import java.util.Set;
 
 /** A call that did not happen: a read without an answer, or a write that never takes effect. */
@@ -34,6 +35,11 @@ public final class KvClientException extends RuntimeException {
         this.unanswered = unanswered;
     }
 
+    static KvClientException of(KvFailure failure) {
+        return new KvClientException(
+                failure.detail().getCode(), failure.detail().getMessage(), !failure.isAnswer());
+    }
+
     /** Whether no node answered at all, as opposed to a node refusing the call. */
     public boolean isUnanswered() {
         return unanswered;
@@ -64,7 +70,7 @@ public final class KvClientException extends RuntimeException {
      * Whether it proves the outcome of a write, including earlier attempts. Only errors from
      * applying the write do. Limits are checked earlier, and differ between nodes.
      */
-    boolean isVerdict() {
+    boolean provesOutcome() {
         return isConflict()
                 || code.equals(KvErrorCode.INVALID_CF)
                 || code.equals(KvErrorCode.VERSION_AHEAD);

@@ -34,7 +34,7 @@ public final class KvNow {
         try {
             return begun.join();
         } catch (CompletionException e) {
-            throw TransactionLoop.unchecked(FutureFailure.of(e));
+            throw FutureFailure.unchecked(e);
         }
     }
 

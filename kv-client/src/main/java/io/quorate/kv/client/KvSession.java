@@ -184,7 +184,7 @@ public final class KvSession implements AutoCloseable {
     private CompletableFuture<Long> open(long deadline) {
         WriteRequest request =
                 Requests.of(new KvCommand.OpenSession(leaseMillis), Optional.empty());
-        return calls.writeRepeatedly(KvMethod.WRITE, request, deadline)
+        return calls.writeIdempotent(KvMethod.WRITE, request, deadline)
                 .thenApply(WriteReply::getVersion)
                 .exceptionally(
                         failure -> {
@@ -213,7 +213,7 @@ public final class KvSession implements AutoCloseable {
             session.numbers.end(number);
             throw e;
         }
-        return calls.writeRepeatedly(KvMethod.WRITE, request, deadline)
+        return calls.writeIdempotent(KvMethod.WRITE, request, deadline)
                 .whenComplete((reply, failure) -> session.numbers.end(number));
     }
 
@@ -245,6 +245,6 @@ public final class KvSession implements AutoCloseable {
 
     private CompletableFuture<WriteReply> end(long id) {
         WriteRequest request = Requests.of(new KvCommand.EndSession(id), Optional.empty());
-        return calls.writeRepeatedly(KvMethod.WRITE, request, calls.deadline());
+        return calls.writeIdempotent(KvMethod.WRITE, request, calls.deadline());
     }
 }

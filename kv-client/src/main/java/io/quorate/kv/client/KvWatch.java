@@ -6,6 +6,7 @@ import static io.quorate.kv.client.Requests.proto;
 import io.quorate.api.Bytes;
 import io.quorate.kv.KvChange;
 import io.quorate.kv.KvErrorCode;
+import io.quorate.kv.protocol.Backoff;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.v1.Change;
 import io.quorate.kv.v1.WatchReply;
@@ -15,7 +16,6 @@ import java.util.ArrayDeque;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -47,9 +47,6 @@ public final class KvWatch implements AutoCloseable {
     /** Nodes send something every second. */
     private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    private static final long BACKOFF_MIN_MILLIS = 50;
-    private static final long BACKOFF_MAX_MILLIS = 2_000;
-
     /** How often a wait checks whether the watch was closed. */
     private static final long STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -68,8 +65,8 @@ public final class KvWatch implements AutoCloseable {
     private String endpoint;
     private long nextVersion;
 
-    /** Whether no node has answered since {@link #failingSinceNanos}. */
-    private boolean failing;
+    /** The number of streams that have failed since the last reply of any node. */
+    private int failedAttempts;
 
     private long failingSinceNanos;
 
@@ -97,7 +94,7 @@ public final class KvWatch implements AutoCloseable {
         this.columnFamily = columnFamily;
         this.prefix = prefix;
         this.nextVersion = fromVersion;
-        this.endpoint = calls.target();
+        this.endpoint = calls.routes().target();
     }
 
     /**
@@ -197,7 +194,7 @@ public final class KvWatch implements AutoCloseable {
             moveOn(current, Objects.requireNonNull(arrival.failure()));
             return;
         }
-        failing = false;
+        failedAttempts = 0;
         if (reply.getThroughVersion() >= nextVersion) {
             failures = 0;
         }
@@ -226,26 +223,18 @@ public final class KvWatch implements AutoCloseable {
             throw error;
         }
         long now = System.nanoTime();
-        if (!failing) {
-            failing = true;
+        if (failedAttempts++ == 0) {
             failingSinceNanos = now;
-        } else if (now - failingSinceNanos > calls.timeoutNanos()) {
-            failing = false;
+        }
+        endpoint = calls.followsLeader() ? calls.routes().after(endpoint) : endpoint;
+        Backoff backoff = calls.backoff(RetryPolicy.Operation.WATCH);
+        if (!backoff.allowsRetry(failedAttempts)
+                || now - failingSinceNanos > calls.timeoutNanos()) {
+            failedAttempts = 0;
             throw error;
         }
-        endpoint = calls.isFollowing() ? calls.after(endpoint) : endpoint;
-        retryAtNanos = now + TimeUnit.MILLISECONDS.toNanos(backoffMillis(failures));
         failures++;
-    }
-
-    /**
-     * How long to wait after {@code failures} failures in a row: a random time from half of a limit
-     * up to it. The limit doubles with each failure. So the watches of a node that died do not come
-     * back all at once.
-     */
-    static long backoffMillis(int failures) {
-        long limit = Math.min(BACKOFF_MAX_MILLIS, BACKOFF_MIN_MILLIS << Math.min(failures, 10));
-        return ThreadLocalRandom.current().nextLong(limit / 2, limit + 1);
+        retryAtNanos = now + TimeUnit.MILLISECONDS.toNanos(backoff.delayMillis(failures));
     }
 
     private KvClientException error(KvFailure failure) {
@@ -258,7 +247,7 @@ public final class KvWatch implements AutoCloseable {
                                 + nextVersion
                                 + " on are not all kept any more: "
                                 + message)
-                : new KvClientException(code, message);
+                : new KvClientException(code, message, !failure.isAnswer());
     }
 
     /** Ends it, and a wait for its next change. */

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class NodeConnection {
 
     /** For calls that the node answers itself, or refuses with the name of the leader. */
-    final KvConnection connection;
+    private final KvConnection connection;
 
     /** Whether the node can be reached. */
     final Reach reach;
@@ -45,7 +45,7 @@ final class NodeConnection {
         return forwarding;
     }
 
-    synchronized void asked() {
+    synchronized void onRequest() {
         if (unanswered == 0) {
             answeredNanos = System.nanoTime();
         }
@@ -53,7 +53,7 @@ final class NodeConnection {
     }
 
     /** The node answered, if only with a refusal. */
-    synchronized void answered() {
+    synchronized void onResponse() {
         unanswered--;
         answeredNanos = System.nanoTime();
         reach.answered();
@@ -64,7 +64,7 @@ final class NodeConnection {
      *
      * @param sent whether it was sent
      */
-    synchronized void gaveUp(boolean sent) {
+    synchronized void onNoResponse(boolean sent) {
         unanswered--;
         reach.unanswered(sent);
     }

@@ -7,25 +7,30 @@ import io.quorate.api.Bytes;
 import io.quorate.api.ReadMode;
 import io.quorate.kv.Fault;
 import io.quorate.kv.KvCommand;
+import io.quorate.kv.KvEntry;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.KvOperation;
 import io.quorate.kv.ProgramCall;
 import io.quorate.kv.Transaction;
+import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.v1.Commit;
 import io.quorate.kv.v1.CreateColumnFamily;
 import io.quorate.kv.v1.Delete;
 import io.quorate.kv.v1.DropColumnFamily;
 import io.quorate.kv.v1.EndSession;
-import io.quorate.kv.v1.ErrorDetail;
+import io.quorate.kv.v1.Entry;
 import io.quorate.kv.v1.Freshness;
 import io.quorate.kv.v1.KeyRange;
 import io.quorate.kv.v1.Mutation;
 import io.quorate.kv.v1.OpenSession;
 import io.quorate.kv.v1.Put;
 import io.quorate.kv.v1.QueryRequest;
+import io.quorate.kv.v1.RangeReply;
 import io.quorate.kv.v1.SessionCall;
 import io.quorate.kv.v1.SetFaultRequest;
 import io.quorate.kv.v1.WriteRequest;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /** The requests of the client as messages of the protocol. */
@@ -41,19 +46,29 @@ final class Requests {
         return in(session).setProgramCall(message(call)).build();
     }
 
-    /** A build without programs does not see the call of one in a request, and says only that. */
-    static ErrorDetail explained(Message request, ErrorDetail refusal) {
+    /**
+     * Translates the refusal of a program call by a node that predates programs. Such a node has no
+     * error code for this case, so its fixed message is the only way to recognize it.
+     */
+    static KvFailure explained(Message request, KvFailure failure) {
         boolean isOldBuild =
                 request instanceof WriteRequest write
                         && write.hasProgramCall()
-                        && refusal.getMessage().equals("the request names no operation");
+                        && failure.detail().getMessage().equals("the request names no operation");
         return isOldBuild
-                ? refusal.toBuilder()
-                        .setCode(KvErrorCode.PROGRAM_MISSING)
-                        .setMessage(
-                                "the node's build has no programs and no time to live: upgrade all nodes")
-                        .build()
-                : refusal;
+                ? KvFailure.answer(
+                        KvErrorCode.PROGRAM_MISSING,
+                        "the node's build has no programs and no time to live: upgrade all nodes",
+                        false)
+                : failure;
+    }
+
+    static List<KvEntry> entries(RangeReply reply) {
+        List<KvEntry> entries = new ArrayList<>(reply.getEntriesCount());
+        for (Entry entry : reply.getEntriesList()) {
+            entries.add(new KvEntry(bytes(entry.getKey()), bytes(entry.getValue())));
+        }
+        return entries;
     }
 
     static QueryRequest query(ProgramCall call, ReadMode mode) {

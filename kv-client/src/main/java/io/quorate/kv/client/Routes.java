@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 final class Routes implements AutoCloseable {
 
     /** How long a node may leave all calls unanswered until others are preferred. */
-    static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    static final long SILENCE_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
 
     /** After this time, the client asks a forwarding node again for the leader. */
     private static final long FORWARDED_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
@@ -79,7 +79,7 @@ final class Routes implements AutoCloseable {
     }
 
     /** Lets further calls begin at another endpoint. */
-    void leave(String endpoint) {
+    void avoid(String endpoint) {
         if (config.followLeader() && begin.endpoint().equals(endpoint)) {
             begin = Route.to(after(endpoint));
         }
@@ -99,7 +99,7 @@ final class Routes implements AutoCloseable {
     }
 
     /** Whether the client was given this endpoint. */
-    boolean isGiven(String endpoint) {
+    boolean isConfigured(String endpoint) {
         return config.endpoints().contains(endpoint);
     }
 
@@ -117,7 +117,7 @@ final class Routes implements AutoCloseable {
 
     private boolean isSilent(String endpoint) {
         NodeConnection node = nodes.get(endpoint);
-        return node != null && node.isSilentFor(PATIENCE_NANOS);
+        return node != null && node.isSilentFor(SILENCE_NANOS_MAX);
     }
 
     NodeConnection node(String endpoint) {

@@ -1,19 +1,17 @@
 package io.quorate.kv.client;
 
-import static io.quorate.kv.client.Requests.bytes;
 import static io.quorate.kv.client.Requests.freshness;
 
 import io.quorate.api.ReadMode;
 import io.quorate.kv.KvEntry;
 import io.quorate.kv.KvErrorCode;
+import io.quorate.kv.protocol.Backoff;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
-import io.quorate.kv.v1.Entry;
 import io.quorate.kv.v1.RangeReply;
 import io.quorate.kv.v1.RangeRequest;
 import io.quorate.kv.v1.ReadVersionRequest;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -35,7 +33,7 @@ final class ScanParts {
 
     private static final long PATIENCE_NANOS_MIN = TimeUnit.SECONDS.toNanos(1);
     private static final long PATIENCE_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
-    private static final long BACKOFF_MILLIS = 50;
+    private static final long CHECK_MILLIS_MIN = 50;
 
     private final Calls calls;
     private final ReadMode mode;
@@ -52,6 +50,9 @@ final class ScanParts {
 
     /** Whether any part has come. */
     private boolean hasBrought;
+
+    /** The number of streams that have failed since the last page arrived. */
+    private int failedAttempts;
 
     /** The entries that the user waits for; null if it does not. */
     private @Nullable CompletableFuture<List<KvEntry>> asked;
@@ -98,7 +99,7 @@ final class ScanParts {
             }
             RangeReply part = parts.poll();
             if (part != null) {
-                next = CompletableFuture.completedFuture(entries(part));
+                next = CompletableFuture.completedFuture(Requests.entries(part));
                 current = stream;
             } else if (failure != null) {
                 return CompletableFuture.failedFuture(failure);
@@ -172,7 +173,7 @@ final class ScanParts {
     }
 
     private void open(long version) {
-        String endpoint = calls.target();
+        String endpoint = calls.routes().target();
         ScanStream opened = new ScanStream(this, endpoint);
         RangeRequest request;
         int free;
@@ -205,6 +206,7 @@ final class ScanParts {
             complete = next.isEmpty();
             hasMore = complete && part.getHasMore();
             hasBrought = true;
+            failedAttempts = 0;
             if (asked != null && (complete || part.getEntriesCount() > 0)) {
                 waiting = asked;
                 asked = null;
@@ -214,7 +216,7 @@ final class ScanParts {
         }
         if (waiting != null) {
             from.askForMore();
-            waiting.complete(entries(part));
+            waiting.complete(Requests.entries(part));
         }
     }
 
@@ -229,12 +231,10 @@ final class ScanParts {
             }
             reaching = true;
         }
-        if (calls.isFollowing()) {
-            calls.leave(from.endpoint());
+        if (calls.followsLeader()) {
+            calls.routes().avoid(from.endpoint());
         }
-        retry(
-                new KvClientException(problem.detail().getCode(), problem.detail().getMessage()),
-                false);
+        retry(KvClientException.of(problem), false);
     }
 
     /**
@@ -244,19 +244,27 @@ final class ScanParts {
      * @param isTried whether nodes were tried for as long as the user waits
      */
     private void retry(KvClientException error, boolean isTried) {
-        boolean ends = isFinal(error) || !calls.isFollowing();
+        boolean ends = isFinal(error) || !calls.followsLeader();
+        Backoff backoff = calls.backoff(RetryPolicy.Operation.SCAN);
+        long delayMillis;
         synchronized (this) {
             if (!ends && asked == null) {
                 reaching = false;
                 return;
             }
-            ends |= isTried || isLate();
+            failedAttempts++;
+            ends |= isTried || isLate() || !backoff.allowsRetry(failedAttempts);
+            long nanosLeft = waitingSinceNanos + calls.timeoutNanos() - System.nanoTime();
+            delayMillis =
+                    Math.min(
+                            backoff.delayMillis(failedAttempts),
+                            TimeUnit.NANOSECONDS.toMillis(nanosLeft) + 1);
         }
         if (ends) {
             end(error);
             return;
         }
-        calls.pause(BACKOFF_MILLIS)
+        calls.pause(delayMillis)
                 .whenComplete(
                         (over, closed) -> {
                             if (closed == null) {
@@ -291,7 +299,7 @@ final class ScanParts {
                             waitingSinceNanos + calls.timeoutNanos() - now);
         }
         long pauseMillis = TimeUnit.NANOSECONDS.toMillis(pauseNanos) + 1;
-        calls.pause(Math.max(BACKOFF_MILLIS, pauseMillis))
+        calls.pause(Math.max(CHECK_MILLIS_MIN, pauseMillis))
                 .whenComplete(
                         (over, closed) -> {
                             synchronized (this) {
@@ -340,13 +348,5 @@ final class ScanParts {
         if (waiting != null) {
             waiting.completeExceptionally(why);
         }
-    }
-
-    private static List<KvEntry> entries(RangeReply part) {
-        List<KvEntry> entries = new ArrayList<>(part.getEntriesCount());
-        for (Entry entry : part.getEntriesList()) {
-            entries.add(new KvEntry(bytes(entry.getKey()), bytes(entry.getValue())));
-        }
-        return entries;
     }
 }

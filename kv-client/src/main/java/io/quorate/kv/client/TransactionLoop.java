@@ -1,17 +1,13 @@
 package io.quorate.kv.client;
 
+import io.quorate.kv.protocol.Backoff;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 
 /** Runs a transaction until it commits, from its reads on each time, within a limit. */
 final class TransactionLoop {
-
-    private static final long BACKOFF_MIN_MILLIS = 2;
-    private static final int BACKOFF_DOUBLINGS_MAX = 8;
 
     private final KvClient client;
     private final Calls calls;
@@ -73,19 +69,10 @@ final class TransactionLoop {
             }
             OptionalLong delay = delayAfter(cause);
             if (delay.isEmpty()) {
-                throw unchecked(last(cause));
+                throw FutureFailure.unchecked(last(cause));
             }
             KvNow.of(calls.pause(delay.getAsLong()));
         }
-    }
-
-    static RuntimeException unchecked(Throwable failure) {
-        if (failure instanceof Error error) {
-            throw error;
-        }
-        return failure instanceof RuntimeException exception
-                ? exception
-                : new CompletionException(failure);
     }
 
     /**
@@ -93,11 +80,13 @@ final class TransactionLoop {
      * attempt.
      */
     private OptionalLong delayAfter(Throwable cause) {
-        if (!isConflict(cause) || attempts >= limit.attemptsMax()) {
+        Backoff backoff = calls.backoff(RetryPolicy.Operation.TRANSACTION);
+        if (!isConflict(cause)
+                || attempts >= limit.attemptsMax()
+                || !backoff.allowsRetry(attempts)) {
             return OptionalLong.empty();
         }
-        long most = BACKOFF_MIN_MILLIS << Math.min(attempts, BACKOFF_DOUBLINGS_MAX);
-        long delay = ThreadLocalRandom.current().nextLong(most / 2, most + 1);
+        long delay = backoff.delayMillis(attempts);
         long elapsedMillis = (System.nanoTime() - beginNanos) / 1_000_000;
         return elapsedMillis + delay >= limit.deadline().toMillis()
                 ? OptionalLong.empty()

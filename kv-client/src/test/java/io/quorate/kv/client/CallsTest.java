@@ -44,15 +44,7 @@ class CallsTest {
     }
 
     private static AdminCalls adminCalls(String endpoint, Duration timeout) {
-        return new AdminCalls(new KvClientConfig(List.of(endpoint), timeout, true, "scripted"));
-    }
-
-    private static ReadVersionReply ask(AdminCalls calls, AdminCalls.Effect effect) {
-        return calls.ask(
-                KvMethod.READ_VERSION,
-                ReadVersionRequest.getDefaultInstance(),
-                effect,
-                calls.deadline());
+        return new AdminCalls(calls(endpoint, timeout));
     }
 
     private static CompletableFuture<ReadVersionReply> version(Calls calls) {
@@ -94,11 +86,11 @@ class CallsTest {
             first.refusal = ledByNobody();
             second.refusal = ledByNobody();
             assertThat(version(calls).get(50, TimeUnit.SECONDS).getVersion()).isEqualTo(7);
-            assertThat(calls.target()).isEqualTo(leader.address());
+            assertThat(calls.routes().target()).isEqualTo(leader.address());
             leader.refusal = ledByNobody();
             first.refusal = null;
             assertThat(version(calls).get(50, TimeUnit.SECONDS).getVersion()).isEqualTo(7);
-            assertThat(calls.target()).isEqualTo(first.address());
+            assertThat(calls.routes().target()).isEqualTo(first.address());
         }
     }
 
@@ -124,10 +116,10 @@ class CallsTest {
             node.refusal = ledBy("outside:6");
             node.forwards = true;
             version(calls).get(50, TimeUnit.SECONDS);
-            assertThat(calls.target()).isEqualTo(node.address());
+            assertThat(calls.routes().target()).isEqualTo(node.address());
             try (ScriptedNode leader = new ScriptedNode("outside:6", sink -> {})) {
                 long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(50);
-                while (!calls.target().equals(leader.address())) {
+                while (!calls.routes().target().equals(leader.address())) {
                     assertThat(System.nanoTime()).isLessThan(deadline);
                     version(calls).get(50, TimeUnit.SECONDS);
                 }
@@ -142,7 +134,13 @@ class CallsTest {
                 AdminCalls calls = adminCalls(node.address(), Duration.ofSeconds(50))) {
             node.refusal = ledBy(leader.address());
             leader.silences = 1;
-            assertThat(ask(calls, AdminCalls.Effect.NONE).getVersion()).isEqualTo(7);
+            assertThat(
+                            calls.read(
+                                            KvMethod.READ_VERSION,
+                                            ReadVersionRequest.getDefaultInstance(),
+                                            calls.deadline())
+                                    .getVersion())
+                    .isEqualTo(7);
         }
     }
 
@@ -158,7 +156,8 @@ class CallsTest {
                                     .build());
             assertThatThrownBy(() -> version(calls).get(50, TimeUnit.SECONDS))
                     .cause()
-                    .hasMessage("1 of 2 voters is up");
+                    .hasMessage("1 of 2 voters is up")
+                    .matches(e -> !((KvClientException) e).isUnanswered());
         }
     }
 
@@ -214,7 +213,12 @@ class CallsTest {
                 AdminCalls calls = adminCalls(node.address(), Duration.ofSeconds(1))) {
             node.refusalDelayMillis = 900;
             node.refusal = ledBy(leader.address());
-            assertThatThrownBy(() -> ask(calls, AdminCalls.Effect.SOME))
+            assertThatThrownBy(
+                            () ->
+                                    calls.write(
+                                            KvMethod.READ_VERSION,
+                                            ReadVersionRequest.getDefaultInstance(),
+                                            calls.deadline()))
                     .isInstanceOf(KvClientException.class)
                     .hasMessageContaining("ask another");
             assertThat(leader.versions).hasValue(0);
@@ -266,14 +270,14 @@ class CallsTest {
                                     .setOutcomeUnknown(true)
                                     .build());
             next.refusal = refused("INVALID_OPERATION");
-            assertThatThrownBy(() -> writeRepeatedly(calls).get(50, TimeUnit.SECONDS))
+            assertThatThrownBy(() -> writeIdempotent(calls).get(50, TimeUnit.SECONDS))
                     .cause()
                     .isInstanceOf(OutcomeUnknownException.class);
             assertThat(next.versions).hasValue(1);
 
             next.refusal = refused("INVALID_CF");
-            calls.leave(next.address());
-            assertThatThrownBy(() -> writeRepeatedly(calls).get(50, TimeUnit.SECONDS))
+            calls.routes().avoid(next.address());
+            assertThatThrownBy(() -> writeIdempotent(calls).get(50, TimeUnit.SECONDS))
                     .cause()
                     .as("told by the state")
                     .isInstanceOf(KvClientException.class);
@@ -284,8 +288,8 @@ class CallsTest {
         return KvFailure.answer(ErrorDetail.newBuilder().setCode(code).build());
     }
 
-    private static CompletableFuture<ReadVersionReply> writeRepeatedly(Calls calls) {
-        return calls.writeRepeatedly(
+    private static CompletableFuture<ReadVersionReply> writeIdempotent(Calls calls) {
+        return calls.writeIdempotent(
                 KvMethod.READ_VERSION, ReadVersionRequest.getDefaultInstance(), calls.deadline());
     }
 
@@ -320,7 +324,8 @@ class CallsTest {
                     .isInstanceOfSatisfying(
                             KvClientException.class,
                             e -> assertThat(e.code()).isEqualTo("UNAVAILABLE"))
-                    .hasMessageContaining("no host:2");
+                    .hasMessageContaining("no host:2")
+                    .matches(e -> ((KvClientException) e).isUnanswered());
         }
     }
 }

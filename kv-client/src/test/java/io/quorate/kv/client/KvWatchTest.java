@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import io.quorate.api.Bytes;
 import io.quorate.kv.KvChange;
+import io.quorate.kv.protocol.Backoff;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvSink;
 import io.quorate.kv.v1.Change;
@@ -108,16 +109,17 @@ class KvWatchTest {
 
     @Test
     void pausesDoubleUpToABoundAndDiffer() {
+        Backoff backoff = RetryPolicy.DEFAULT.backoff(RetryPolicy.Operation.WATCH);
         for (int failures = 0; failures < 100; failures++) {
             long limit = Math.min(2_000, 50L << Math.min(failures, 10));
             for (int i = 0; i < 20; i++) {
-                assertThat(KvWatch.backoffMillis(failures)).isBetween(limit / 2, limit);
+                assertThat(backoff.delayMillis(failures + 1)).isBetween(limit / 2, limit);
             }
         }
-        long first = KvWatch.backoffMillis(9);
+        long first = backoff.delayMillis(10);
         boolean differs = false;
         for (int i = 0; i < 1_000; i++) {
-            differs |= KvWatch.backoffMillis(9) != first;
+            differs |= backoff.delayMillis(10) != first;
         }
         assertThat(differs).isTrue();
     }

@@ -27,6 +27,20 @@ public final class KvFailure extends RuntimeException {
     }
 
     /**
+     * An error that a node sends.
+     *
+     * @param outcomeUnknown whether a write may still have taken effect
+     */
+    public static KvFailure answer(String code, String message, boolean outcomeUnknown) {
+        return answer(
+                ErrorDetail.newBuilder()
+                        .setCode(code)
+                        .setMessage(message)
+                        .setOutcomeUnknown(outcomeUnknown)
+                        .build());
+    }
+
+    /**
      * No answer came.
      *
      * @param code a word for the reason, such as {@code UNAVAILABLE}
@@ -57,6 +71,11 @@ public final class KvFailure extends RuntimeException {
         return cause instanceof KvFailure known
                 ? known
                 : silence(KvErrorCode.INTERNAL, cause.toString(), true);
+    }
+
+    /** Returns a copy with another message. */
+    public KvFailure withMessage(String message) {
+        return new KvFailure(detail.toBuilder().setMessage(message).build(), answered);
     }
 
     public ErrorDetail detail() {

@@ -2,6 +2,7 @@ package io.quorate.kv.resp.batch;
 
 import io.netty.util.concurrent.EventExecutor;
 import io.quorate.kv.KvErrorCode;
+import io.quorate.kv.protocol.Backoff;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.v1.ErrorDetail;
 import java.time.Duration;
@@ -23,7 +24,7 @@ final class Retry<A> {
 
     private static final Duration PATIENCE = Duration.ofSeconds(10);
     private static final long FIRST_SILENCE_MILLIS = 500;
-    private static final long PAUSE_MILLIS = 20;
+    private static final Backoff BACKOFF = Backoff.fixed(Duration.ofMillis(20));
 
     private static final Set<String> LASTING =
             Set.of(
@@ -50,6 +51,7 @@ final class Retry<A> {
     private Future<?> timer = CompletableFuture.completedFuture(null);
     private ErrorDetail lastFailure = SILENCE;
     private int unanswered;
+    private int failedAttempts;
     private boolean anyUnknown;
 
     private Retry(
@@ -124,7 +126,7 @@ final class Retry<A> {
         lastFailure = why;
         anyUnknown |= why.getOutcomeUnknown() || why.getCode().equals(KvErrorCode.INTERNAL);
         if (isTransient(why)) {
-            attemptAfter(PAUSE_MILLIS);
+            attemptAfter(BACKOFF.delayMillis(++failedAttempts));
         } else if (!isInDoubt()) {
             fail(why.toBuilder());
         } else if (!anyUnknown) {

@@ -1,0 +1,70 @@
+package io.quorate.kv.client;
+
+import com.google.protobuf.Message;
+import io.quorate.kv.KvErrorCode;
+import io.quorate.kv.protocol.KvFailure;
+import io.quorate.kv.v1.ErrorDetail;
+import java.util.concurrent.TimeUnit;
+
+/** The rules in which the retries of data calls and of administrative calls differ. */
+enum CallKind {
+    /** A call of {@link KvClient}. */
+    DATA(RetryPolicy.Operation.CALL) {
+        @Override
+        long attemptTimeoutNanos(long callTimeoutNanos) {
+            return Math.max(Routes.SILENCE_NANOS_MAX, callTimeoutNanos / 4);
+        }
+
+        @Override
+        boolean isRetryable(KvFailure failure) {
+            return !failure.isAnswer() || !KvClientException.of(failure).isFinal();
+        }
+
+        @Override
+        KvFailure explain(String endpoint, Message request, KvFailure failure) {
+            return Requests.explained(request, failure);
+        }
+    },
+
+    /** A call of {@link KvAdmin}. Nodes never forward these. */
+    ADMIN(RetryPolicy.Operation.ADMIN) {
+        @Override
+        long attemptTimeoutNanos(long callTimeoutNanos) {
+            return TimeUnit.SECONDS.toNanos(2);
+        }
+
+        @Override
+        boolean isRetryable(KvFailure failure) {
+            return !failure.isAnswer() || failure.detail().getCode().equals(KvErrorCode.NOT_LEADER);
+        }
+
+        @Override
+        KvFailure explain(String endpoint, Message request, KvFailure failure) {
+            ErrorDetail detail = failure.detail();
+            if (!failure.isAnswer() && detail.getCode().equals(KvErrorCode.UNIMPLEMENTED)) {
+                String message = ": the server at this address takes no calls of operators";
+                return KvFailure.answer(KvErrorCode.UNIMPLEMENTED, endpoint + message, false);
+            }
+            String hint =
+                    detail.getLeaderClientAddress().isEmpty()
+                            ? ""
+                            : "; only the leader does this: name it among the endpoints";
+            return failure.withMessage(endpoint + ": " + detail.getMessage() + hint);
+        }
+    };
+
+    final RetryPolicy.Operation operation;
+
+    CallKind(RetryPolicy.Operation operation) {
+        this.operation = operation;
+    }
+
+    /** The timeout of one attempt, if the call may then continue at another node. */
+    abstract long attemptTimeoutNanos(long callTimeoutNanos);
+
+    /** Whether another attempt may succeed after this failure. */
+    abstract boolean isRetryable(KvFailure failure);
+
+    /** Rewrites the failure of one attempt for the user. */
+    abstract KvFailure explain(String endpoint, Message request, KvFailure failure);
+}

@@ -1,0 +1,250 @@
+package io.quorate.kv.client;
+
+import com.google.protobuf.Message;
+import io.quorate.kv.KvErrorCode;
+import io.quorate.kv.OutcomeUnknownException;
+import io.quorate.kv.client.Routes.Route;
+import io.quorate.kv.protocol.KvConnection;
+import io.quorate.kv.protocol.KvFailure;
+import io.quorate.kv.protocol.KvMethod;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One call with all its attempts. It goes to the presumed leader first, then to the leader that a
+ * refusal names, then to the other endpoints in turn. It stops at a reply, at an error that is not
+ * retryable, at its deadline, or at the attempt limit of the {@link RetryPolicy}.
+ *
+ * <p>Attempts never overlap, so the mutable fields need no lock.
+ */
+final class RetryingCall<Q extends Message, A extends Message> {
+
+    private static final long RESERVE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private final Calls calls;
+    private final Routes routes;
+    private final CallKind kind;
+    private final KvMethod<Q, A> method;
+    private final Q request;
+    private final OnUnknownOutcome onUnknownOutcome;
+    private final long startNanos = System.nanoTime();
+    private final long deadlineNanos;
+    private final CompletableFuture<A> result = new CompletableFuture<>();
+
+    private int attempts;
+
+    /** The configured endpoint that was tried last; empty if none was. */
+    private String lastConfigured = "";
+
+    /** The most informative failure so far; null until an attempt has failed. */
+    private @Nullable KvFailure reported;
+
+    /** Why the leader that a refusal named was unreachable, as a suffix for the error message. */
+    private String leaderProblem = "";
+
+    /** The error message of an attempt that may have taken effect; null if none can have. */
+    private @Nullable String unknownOutcome;
+
+    private volatile boolean cancelled;
+
+    RetryingCall(
+            Calls calls,
+            CallKind kind,
+            KvMethod<Q, A> method,
+            Q request,
+            OnUnknownOutcome onUnknownOutcome,
+            long deadlineNanos) {
+        this.calls = calls;
+        this.routes = calls.routes();
+        this.kind = kind;
+        this.method = method;
+        this.request = request;
+        this.onUnknownOutcome = onUnknownOutcome;
+        this.deadlineNanos = deadlineNanos;
+    }
+
+    /**
+     * The time before its deadline in which a refused write is not retried. An attempt that has no
+     * time to get its reply would turn a definite refusal into an unknown outcome.
+     */
+    static long reserveNanos(long timeoutNanos) {
+        return Math.min(RESERVE_NANOS_MAX, Math.max(0, timeoutNanos) / 10);
+    }
+
+    CompletableFuture<A> start() {
+        attempt(routes.first());
+        return result;
+    }
+
+    /** Prevents further attempts. An attempt in flight still completes the call. */
+    void cancelRetries() {
+        cancelled = true;
+    }
+
+    private void attempt(Route route) {
+        NodeConnection node = routes.node(route.endpoint());
+        KvConnection connection = node.forCalls(route.forwarded());
+        if (calls.isClosed()) {
+            // The connection may have been created while the client closed its other connections.
+            node.close();
+            fail(Calls.closedException());
+            return;
+        }
+        attempts++;
+        if (routes.isConfigured(route.endpoint())) {
+            lastConfigured = route.endpoint();
+        }
+        connection.reconnect();
+        node.onRequest();
+        send(connection)
+                .whenComplete(
+                        (reply, failure) -> {
+                            if (failure == null) {
+                                node.onResponse();
+                                result.complete(reply);
+                            } else {
+                                recordHealth(route, node, KvFailure.of(failure));
+                                onFailure(
+                                        route,
+                                        kind.explain(
+                                                route.endpoint(), request, KvFailure.of(failure)));
+                            }
+                        });
+    }
+
+    /** Retries run on another thread, so this returns failures in the future and never throws. */
+    private CompletableFuture<A> send(KvConnection connection) {
+        try {
+            return connection.call(method, request, attemptTimeoutNanos());
+        } catch (RuntimeException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    /**
+     * An attempt that can be repeated at another node gets only a part of the remaining time. A
+     * write that cannot be repeated gets all of it.
+     */
+    private long attemptTimeoutNanos() {
+        long nanos = deadlineNanos - System.nanoTime();
+        if (onUnknownOutcome != OnUnknownOutcome.FAIL && calls.followsLeader()) {
+            nanos = Math.min(nanos, kind.attemptTimeoutNanos(calls.timeoutNanos()));
+        }
+        return Math.max(1, nanos);
+    }
+
+    /** Updates what later calls know about the node. */
+    private void recordHealth(Route route, NodeConnection node, KvFailure failure) {
+        if (failure.isAnswer()) {
+            node.onResponse();
+        } else {
+            node.onNoResponse(failure.detail().getOutcomeUnknown());
+        }
+        // The node's timer may fire before the client's: its TIMEOUT counts as no response.
+        if (!failure.isAnswer() || failure.detail().getCode().equals(KvErrorCode.TIMEOUT)) {
+            routes.avoid(route.endpoint());
+        }
+    }
+
+    private void onFailure(Route route, KvFailure failure) {
+        if (onUnknownOutcome != OnUnknownOutcome.IGNORE && failure.detail().getOutcomeUnknown()) {
+            unknownOutcome = failure.detail().getMessage();
+        }
+        KvClientException error = errorAfter(route, failure);
+        if ((onUnknownOutcome == OnUnknownOutcome.FAIL && unknownOutcome != null)
+                || !kind.isRetryable(failure)
+                || !calls.backoff(kind.operation).allowsRetry(attempts)
+                || !calls.followsLeader()
+                || calls.isClosed()) {
+            fail(error);
+        } else {
+            chooseRoute(route, failure, error);
+        }
+    }
+
+    private void chooseRoute(Route failed, KvFailure failure, KvClientException error) {
+        long backoffMillis = calls.backoff(kind.operation).delayMillis(attempts);
+        String leader = failure.detail().getLeaderClientAddress();
+        boolean canForward = kind == CallKind.DATA;
+        boolean redirectFailed =
+                !failure.isAnswer()
+                        && !failure.detail().getOutcomeUnknown()
+                        && !routes.isConfigured(failed.endpoint())
+                        && !lastConfigured.isEmpty();
+        if (routes.isReachable(leader)) {
+            // Every second redirect waits, so two nodes that name each other cause no busy loop.
+            schedule(Route.to(leader), attempts % 2 == 1 ? 0 : backoffMillis, error);
+        } else if (canForward && KvClientConfig.isEndpoint(leader) && !failed.forwarded()) {
+            schedule(Route.through(failed.endpoint()), 0, error);
+        } else if (canForward && redirectFailed) {
+            // The node that named this leader may be able to reach it.
+            schedule(Route.through(lastConfigured), 0, error);
+        } else {
+            schedule(Route.to(routes.after(lastConfigured)), backoffMillis, error);
+        }
+    }
+
+    private void schedule(Route next, long delayMillis, KvClientException error) {
+        if (deadlineNanos - System.nanoTime() <= TimeUnit.MILLISECONDS.toNanos(delayMillis)) {
+            fail(error);
+            return;
+        }
+        routes.prefer(next);
+        if (delayMillis == 0) {
+            retry(next, error);
+        } else {
+            calls.pause(delayMillis)
+                    .whenComplete(
+                            (elapsed, closed) -> {
+                                if (closed == null) {
+                                    retry(next, error);
+                                } else {
+                                    fail(Calls.closedException());
+                                }
+                            });
+        }
+    }
+
+    /** Checks the deadline again when the attempt starts, since the timer may fire late. */
+    private void retry(Route next, KvClientException error) {
+        boolean isRefusedWrite =
+                onUnknownOutcome != OnUnknownOutcome.IGNORE && unknownOutcome == null;
+        long reserve = isRefusedWrite ? reserveNanos(deadlineNanos - startNanos) : 0;
+        if (cancelled) {
+            fail(Calls.closedException());
+        } else if (deadlineNanos - System.nanoTime() <= reserve) {
+            fail(error);
+        } else {
+            attempt(next);
+        }
+    }
+
+    /**
+     * The error to report if this attempt is the last. A node's refusal is more informative than
+     * another node's silence. Any earlier failure is more informative than an exceeded deadline,
+     * since the last attempt may have had almost no time.
+     */
+    private KvClientException errorAfter(Route route, KvFailure failure) {
+        if (reported == null || failure.isAnswer()) {
+            reported = failure;
+        } else if (!reported.isAnswer()) {
+            boolean timedOut = failure.detail().getCode().equals(KvErrorCode.DEADLINE_EXCEEDED);
+            reported = timedOut ? reported : failure;
+        } else if (reported.detail().getLeaderClientAddress().equals(route.endpoint())) {
+            leaderProblem = "; " + failure.detail().getMessage();
+        }
+        return KvClientException.of(
+                reported.detail().getCode().equals(KvErrorCode.NOT_LEADER)
+                        ? reported.withMessage(reported.detail().getMessage() + leaderProblem)
+                        : reported);
+    }
+
+    /** Once an attempt may have taken effect, only an error from applying the write is definite. */
+    private void fail(KvClientException error) {
+        result.completeExceptionally(
+                unknownOutcome == null || error.provesOutcome()
+                        ? error
+                        : new OutcomeUnknownException(unknownOutcome));
+    }
+}
