@@ -10,26 +10,18 @@ import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.netty.channel.EventLoop;
-import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.Callbacks;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
-import io.quorate.kv.protocol.SharedTask;
-import io.quorate.kv.protocol.SharedTimer;
+import io.quorate.kv.protocol.PendingCalls;
 import io.quorate.kv.v1.Answer;
 import io.quorate.kv.v1.AnswerBatch;
 import io.quorate.kv.v1.ErrorDetail;
 import java.io.IOException;
-import java.util.ArrayDeque;
-import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -64,12 +56,9 @@ final class CallStream extends ClientCall.Listener<byte[]> {
     private final EventLoop loop;
     private final String node;
     private final ClientCall<byte[], byte[]> stream;
-    private final Consumer<StreamedCall<?, ?>> alone;
+
     private final Callbacks callbacks;
-    private final SharedTimer timer;
-    private final Queue<StreamedCall<?, ?>> offered = new ConcurrentLinkedQueue<>();
-    private final SharedTask drain =
-            new SharedTask(Callbacks::afterwards, this::inLoop, this::drain);
+    private final PendingCalls<StreamedCall<?, ?>> calls;
 
     /** By method, the number of next calls to make as single calls. */
     private final Map<KvMethod<?, ?>, Integer> aloneNext = new ConcurrentHashMap<>();
@@ -79,10 +68,7 @@ final class CallStream extends ClientCall.Listener<byte[]> {
     /** Since when another stream may take its place, once it is over. */
     private volatile long replaceableNanos;
 
-    private final Queue<StreamedCall<?, ?>> waiting = new ArrayDeque<>();
-    private final Map<Long, StreamedCall<?, ?>> sent = new HashMap<>();
-    private long lastId;
-    private long lastIdSeen;
+    private long callsAtLastIdleCheck;
     private @Nullable ScheduledFuture<?> idleCheck;
 
     private CallStream(
@@ -92,10 +78,11 @@ final class CallStream extends ClientCall.Listener<byte[]> {
             Consumer<StreamedCall<?, ?>> alone) {
         this.loop = loop;
         this.node = channel.authority();
-        this.alone = alone;
+
         this.callbacks = callbacks;
-        this.timer = new SharedTimer(loop, this::sweep);
+
         this.stream = channel.newCall(Batches.STREAM, CallOptions.DEFAULT.withExecutor(loop));
+        this.calls = new PendingCalls<>(loop, callbacks, this::send, alone);
     }
 
     /**
@@ -139,25 +126,8 @@ final class CallStream extends ClientCall.Listener<byte[]> {
     <Q extends Message, A extends Message> CompletableFuture<A> call(
             KvMethod<Q, A> method, Q request, long timeoutNanos) {
         StreamedCall<Q, A> call = new StreamedCall<>(method, request, timeoutNanos);
-        offered.add(call);
-        drain.request();
-        return call.answer;
-    }
-
-    private void inLoop(Runnable task) {
-        try {
-            loop.execute(task);
-        } catch (RejectedExecutionException e) {
-            // The client is closed.
-            state = State.OVER;
-            task.run();
-        }
-    }
-
-    private void makeAlone(Queue<StreamedCall<?, ?>> calls) {
-        for (StreamedCall<?, ?> call = calls.poll(); call != null; call = calls.poll()) {
-            alone.accept(call);
-        }
+        calls.submit(call);
+        return call.future();
     }
 
     // ---- by the event loop ----
@@ -172,23 +142,10 @@ final class CallStream extends ClientCall.Listener<byte[]> {
         }
     }
 
-    private void drain() {
-        if (state == State.OVER) {
-            makeAlone(offered);
-            return;
-        }
-        for (StreamedCall<?, ?> call = offered.poll(); call != null; call = offered.poll()) {
-            call.number(++lastId);
-            waiting.add(call);
-            timer.by(call.deadlineNanos);
-        }
-        send();
-    }
-
     private void send() {
-        while (!waiting.isEmpty() && stream.isReady()) {
-            List<StreamedCall<?, ?>> batch = Batches.gather(waiting);
-            batch.forEach(call -> sent.put(call.id(), call));
+        while (!calls.unsent().isEmpty() && stream.isReady()) {
+            List<StreamedCall<?, ?>> batch = Batches.gather(calls.unsent());
+            batch.forEach(calls::markSent);
             stream.sendMessage(Batches.write(batch));
         }
     }
@@ -210,10 +167,10 @@ final class CallStream extends ClientCall.Listener<byte[]> {
 
     /** An open stream would keep the connection open for ever. */
     private void endIfIdle() {
-        if (lastIdSeen == lastId && waiting.isEmpty() && sent.isEmpty()) {
+        if (callsAtLastIdleCheck == calls.acceptedCount() && calls.isEmpty()) {
             leave();
         }
-        lastIdSeen = lastId;
+        callsAtLastIdleCheck = calls.acceptedCount();
     }
 
     /** Accepts and sends no further calls; calls that were sent may still be answered. */
@@ -223,8 +180,7 @@ final class CallStream extends ClientCall.Listener<byte[]> {
             state = State.OVER;
             stream.halfClose();
         }
-        makeAlone(waiting);
-        makeAlone(offered);
+        calls.stopSending();
     }
 
     @Override
@@ -258,10 +214,9 @@ final class CallStream extends ClientCall.Listener<byte[]> {
             }
         }
         // An abandoned call may still be answered.
-        StreamedCall<?, ?> call = sent.get(id);
+        StreamedCall<?, ?> call = calls.findSent(id);
         if (call != null) {
             take(call, result, message);
-            sent.remove(id);
         }
     }
 
@@ -269,22 +224,19 @@ final class CallStream extends ClientCall.Listener<byte[]> {
     private void take(StreamedCall<?, ?> call, int result, ByteString message) throws IOException {
         switch (result) {
             case Answer.REPLY_FIELD_NUMBER -> {
-                call.succeeded(message);
-                callbacks.add(call);
+                call.parseReply(message);
+                calls.complete(call);
             }
-            case Answer.FAILURE_FIELD_NUMBER ->
-                    fail(call, KvFailure.answer(ErrorDetail.parseFrom(message)));
+            case Answer.FAILURE_FIELD_NUMBER -> {
+                call.setFailure(KvFailure.answer(ErrorDetail.parseFrom(message)));
+                calls.complete(call);
+            }
             case Answer.ALONE_FIELD_NUMBER -> {
                 aloneNext.put(call.method, ALONE_NEXT);
-                alone.accept(call);
+                calls.withdraw(call);
             }
             default -> throw new IOException("an answer without a result");
         }
-    }
-
-    private void fail(StreamedCall<?, ?> call, KvFailure failure) {
-        call.failed(failure);
-        callbacks.add(call);
     }
 
     private boolean readEnd(int tag, CodedInputStream in) throws IOException {
@@ -293,34 +245,8 @@ final class CallStream extends ClientCall.Listener<byte[]> {
         }
         long last = in.readUInt64();
         leave();
-        Iterator<StreamedCall<?, ?>> calls = sent.values().iterator();
-        while (calls.hasNext()) {
-            StreamedCall<?, ?> call = calls.next();
-            if (call.id() > last) {
-                calls.remove();
-                alone.accept(call);
-            }
-        }
+        calls.withdrawIf(call -> call.id() > last);
         return true;
-    }
-
-    private void sweep() {
-        sweep(waiting.iterator(), false);
-        sweep(sent.values().iterator(), true);
-        callbacks.wake();
-    }
-
-    private void sweep(Iterator<StreamedCall<?, ?>> calls, boolean wereSent) {
-        long now = System.nanoTime();
-        while (calls.hasNext()) {
-            StreamedCall<?, ?> call = calls.next();
-            if (call.deadlineNanos - now <= 0) {
-                calls.remove();
-                fail(call, KvFailure.silence(KvErrorCode.DEADLINE_EXCEEDED, "", wereSent));
-            } else {
-                timer.by(call.deadlineNanos);
-            }
-        }
     }
 
     @Override
@@ -334,11 +260,6 @@ final class CallStream extends ClientCall.Listener<byte[]> {
         if (idleCheck != null) {
             idleCheck.cancel(false);
         }
-        timer.cancel();
-        sent.values().forEach(call -> fail(call, ErrorDetails.silence(status, true, node)));
-        sent.clear();
-        makeAlone(waiting);
-        makeAlone(offered);
-        callbacks.wake();
+        calls.close(ErrorDetails.silence(status, true, node));
     }
 }

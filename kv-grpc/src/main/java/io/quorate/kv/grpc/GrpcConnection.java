@@ -157,13 +157,13 @@ final class GrpcConnection implements KvConnection {
 
     /** Makes a call that was meant for the stream. It may end at once, in the event loop. */
     private <Q extends Message, A extends Message> void callAlone(StreamedCall<Q, A> call) {
-        callAlone(call.method, call.request, call.deadlineNanos - System.nanoTime())
+        callAlone(call.method, call.request, call.deadlineNanos() - System.nanoTime())
                 .whenComplete(
                         (reply, failure) -> {
                             if (failure == null) {
-                                call.succeeded(reply);
+                                call.setReply(reply);
                             } else {
-                                call.failed(KvFailure.of(failure));
+                                call.setFailure(KvFailure.of(failure));
                             }
                             callbacks.add(call);
                             callbacks.wake();

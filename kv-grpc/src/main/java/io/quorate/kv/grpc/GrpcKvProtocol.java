@@ -1,6 +1,7 @@
 package io.quorate.kv.grpc;
 
 import io.quorate.kv.protocol.FrontEndContext;
+import io.quorate.kv.protocol.FrontEndLimits;
 import io.quorate.kv.protocol.KvConnection;
 import io.quorate.kv.protocol.KvFrontEnd;
 import io.quorate.kv.protocol.KvProtocol;
@@ -38,6 +39,6 @@ public final class GrpcKvProtocol implements KvProtocol {
 
     @Override
     public KvFrontEnd serve(FrontEndContext context) {
-        return new GrpcFrontEnd(context);
+        return new GrpcFrontEnd(context, FrontEndLimits.DEFAULT);
     }
 }

@@ -3,10 +3,11 @@ package io.quorate.kv.grpc;
 import com.google.protobuf.Message;
 import io.grpc.StatusRuntimeException;
 import io.quorate.kv.KvErrorCode;
+import io.quorate.kv.protocol.FrontEndLimits;
 import io.quorate.kv.v1.ErrorDetail;
 import io.quorate.kv.v1.WriteReply;
 
-/** Why a client that exceeds the {@link ServerLimits} is refused. */
+/** Why a client that exceeds the {@link FrontEndLimits} is refused. */
 enum Overload {
     CONNECTIONS("the node serves as many connections as it may: try again, or at another node"),
     STREAMS("the node serves as many shared streams of one connection as it may"),

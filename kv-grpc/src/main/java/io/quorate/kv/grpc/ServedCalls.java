@@ -2,7 +2,6 @@ package io.quorate.kv.grpc;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
-import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.Message;
 import com.google.protobuf.WireFormat;
 import io.grpc.Metadata;
@@ -15,8 +14,7 @@ import io.quorate.kv.protocol.KvAdmission;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
-import io.quorate.kv.protocol.SharedTask;
-import io.quorate.kv.v1.Answer;
+import io.quorate.kv.protocol.ReplyQueue;
 import io.quorate.kv.v1.AnswerBatch;
 import io.quorate.kv.v1.Call;
 import io.quorate.kv.v1.ErrorDetail;
@@ -25,9 +23,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -57,8 +52,7 @@ final class ServedCalls extends ServerCall.Listener<byte[]> {
     private final ServedConnection.Answer unread;
     private final CallCount calls;
     private final Consumer<ServedCalls> onEnd;
-    private final Queue<Answered> answers = new ConcurrentLinkedQueue<>();
-    private final SharedTask drain = new SharedTask(Burst::atEnd, this::inLoop, this::drain);
+    private final ReplyQueue<StreamedAnswer> answers;
     private volatile boolean over;
     private long lastId;
     private int underWay;
@@ -89,6 +83,7 @@ final class ServedCalls extends ServerCall.Listener<byte[]> {
         this.unread = unread;
         this.calls = calls;
         this.onEnd = onEnd;
+        this.answers = new ReplyQueue<>(loop, this::drain);
     }
 
     /** Confirms to the client that the node serves such streams, and begins to read. */
@@ -171,7 +166,7 @@ final class ServedCalls extends ServerCall.Listener<byte[]> {
         calls.begun();
         KvMethod<?, ?> known = METHODS.get(method);
         if (known == null) {
-            answer(Answered.alone(id));
+            answer(StreamedAnswer.alone(id));
         } else {
             serve(id, known, timeoutMillis, request);
         }
@@ -183,7 +178,7 @@ final class ServedCalls extends ServerCall.Listener<byte[]> {
         try {
             request = Batches.parse(method.request(), bytes);
         } catch (IOException e) {
-            answer(Answered.failure(id, unreadable(e)));
+            answer(StreamedAnswer.failure(id, unreadable(e)));
             return;
         }
         KvCaller waiting =
@@ -201,41 +196,30 @@ final class ServedCalls extends ServerCall.Listener<byte[]> {
                 .build();
     }
 
-    private Answered result(long id, @Nullable Message reply, @Nullable Throwable failure) {
+    private StreamedAnswer result(long id, @Nullable Message reply, @Nullable Throwable failure) {
         if (reply == null) {
             Throwable why = failure == null ? new IllegalStateException("no reply") : failure;
-            return Answered.failure(id, KvFailure.of(why).detail());
+            return StreamedAnswer.failure(id, KvFailure.of(why).detail());
         }
         int size = reply.getSerializedSize();
         // A write has had its effect, so the client must not make it again.
         if (size > REPLY_BYTES_MAX && !(reply instanceof WriteReply)) {
-            return Answered.alone(id);
+            return StreamedAnswer.alone(id);
         }
         return unread.fits(size)
-                ? Answered.reply(id, reply)
-                : Answered.failure(id, Overload.UNREAD.insteadOf(reply));
+                ? StreamedAnswer.reply(id, reply)
+                : StreamedAnswer.failure(id, Overload.UNREAD.insteadOf(reply));
     }
 
-    private void answer(Answered answered) {
-        if (over) {
-            return;
-        }
-        answers.add(answered);
-        drain.request();
-    }
-
-    private void inLoop(Runnable task) {
-        try {
-            loop.execute(task);
-        } catch (RejectedExecutionException e) {
-            // The node has ended, and its connections with it.
-            over = true;
+    private void answer(StreamedAnswer answered) {
+        if (!over) {
+            answers.add(answered);
         }
     }
 
     private void drain() {
         while (!over && stream.isReady()) {
-            List<Answered> batch = Batches.gather(answers);
+            List<StreamedAnswer> batch = Batches.gather(answers.pending());
             if (batch.isEmpty()) {
                 break;
             }
@@ -274,61 +258,9 @@ final class ServedCalls extends ServerCall.Listener<byte[]> {
     @Override
     public void onComplete() {
         over = true;
-        answers.clear();
+        answers.pending().clear();
         unread.over();
         forget(underWay);
         onEnd.accept(this);
-    }
-
-    /**
-     * The answer to a call: a reply, a failure, or neither if the client must repeat it as a single
-     * call.
-     */
-    private record Answered(long id, int field, @Nullable Message result, int bytes)
-            implements Batches.Item {
-
-        static Answered reply(long id, Message reply) {
-            return of(id, Answer.REPLY_FIELD_NUMBER, reply);
-        }
-
-        static Answered failure(long id, ErrorDetail detail) {
-            return of(id, Answer.FAILURE_FIELD_NUMBER, detail);
-        }
-
-        private static Answered of(long id, int field, Message result) {
-            return new Answered(
-                    id,
-                    field,
-                    result,
-                    CodedOutputStream.computeUInt64Size(Answer.ID_FIELD_NUMBER, id)
-                            + CodedOutputStream.computeMessageSize(field, result));
-        }
-
-        static Answered alone(long id) {
-            int field = Answer.ALONE_FIELD_NUMBER;
-            return new Answered(
-                    id,
-                    field,
-                    null,
-                    CodedOutputStream.computeUInt64Size(Answer.ID_FIELD_NUMBER, id)
-                            + CodedOutputStream.computeBoolSize(field, true));
-        }
-
-        /** The size of its reply; 0 if it has none. */
-        int size() {
-            return field == Answer.REPLY_FIELD_NUMBER && result != null
-                    ? result.getSerializedSize()
-                    : 0;
-        }
-
-        @Override
-        public void writeTo(CodedOutputStream out) throws IOException {
-            out.writeUInt64(Answer.ID_FIELD_NUMBER, id);
-            if (result == null) {
-                out.writeBool(field, true);
-            } else {
-                out.writeMessage(field, result);
-            }
-        }
     }
 }

@@ -1,8 +1,8 @@
 package io.quorate.kv.grpc;
 
 import io.grpc.Attributes;
-import io.quorate.kv.protocol.CertificateNames;
-import java.util.Optional;
+import io.quorate.kv.protocol.FrontEndLimits;
+import io.quorate.kv.protocol.KvCaller;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
@@ -18,7 +18,7 @@ final class ServedConnection {
     /** A client needs one stream; a proxy may carry the streams of several clients. */
     private static final int STREAMS_MAX = 16;
 
-    private final Optional<CertificateNames> names;
+    private final KvCaller peer;
     private final BooleanSupplier place;
     private final long unreadBytesMax;
     private final AtomicLong unreadBytes = new AtomicLong();
@@ -27,18 +27,18 @@ final class ServedConnection {
     private volatile boolean admitted;
 
     /**
-     * @param names the names in the client's certificate, if it has shown one
+     * @param peer the client's address and certificate
      * @param place takes one of the places of connections that are served, if one is free
      */
-    ServedConnection(Optional<CertificateNames> names, BooleanSupplier place, ServerLimits limits) {
-        this.names = names;
+    ServedConnection(KvCaller peer, BooleanSupplier place, FrontEndLimits limits) {
+        this.peer = peer;
         this.place = place;
         this.unreadBytesMax = limits.unreadBytesMax();
         this.calls = new CallCount(limits.callsMax());
     }
 
-    Optional<CertificateNames> names() {
-        return names;
+    KvCaller peer() {
+        return peer;
     }
 
     /**

@@ -3,7 +3,8 @@ package io.quorate.kv.grpc;
 import io.grpc.Attributes;
 import io.grpc.Grpc;
 import io.grpc.ServerTransportFilter;
-import io.quorate.kv.protocol.CertificateNames;
+import io.quorate.kv.protocol.FrontEndLimits;
+import io.quorate.kv.protocol.KvCaller;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -12,10 +13,10 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class ServedConnections extends ServerTransportFilter {
 
-    private final ServerLimits limits;
+    private final FrontEndLimits limits;
     private final AtomicInteger places = new AtomicInteger();
 
-    ServedConnections(ServerLimits limits) {
+    ServedConnections(FrontEndLimits limits) {
         this.limits = limits;
     }
 
@@ -25,7 +26,8 @@ final class ServedConnections extends ServerTransportFilter {
                 .set(
                         ServedConnection.KEY,
                         new ServedConnection(
-                                CertificateNames.ofPeer(
+                                KvCaller.ofPeer(
+                                        attributes.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR),
                                         attributes.get(Grpc.TRANSPORT_ATTR_SSL_SESSION)),
                                 this::takePlace,
                                 limits))

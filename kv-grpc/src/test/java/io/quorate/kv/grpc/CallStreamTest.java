@@ -23,6 +23,7 @@ import io.grpc.stub.ServerCalls;
 import io.netty.channel.DefaultEventLoop;
 import io.quorate.kv.protocol.Callbacks;
 import io.quorate.kv.protocol.FrontEndContext;
+import io.quorate.kv.protocol.FrontEndLimits;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvSecurity;
@@ -41,6 +42,7 @@ import io.quorate.kv.v1.Put;
 import io.quorate.kv.v1.WriteReply;
 import io.quorate.kv.v1.WriteRequest;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -129,7 +131,8 @@ class CallStreamTest {
         GrpcFrontEnd made =
                 new GrpcFrontEnd(
                         new FrontEndContext("localhost:0", 100_000, service),
-                        new ServerLimits(10, callsMax, 1_000_000, LONG, LONG));
+                        new FrontEndLimits(
+                                10, callsMax, 1_000_000, 0, Duration.ZERO, Duration.ofNanos(LONG)));
         opened.add(made::kill);
         return made;
     }

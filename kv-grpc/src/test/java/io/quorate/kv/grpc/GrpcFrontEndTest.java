@@ -18,6 +18,7 @@ import io.grpc.health.v1.HealthGrpc;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
 import io.quorate.kv.protocol.FrontEndContext;
+import io.quorate.kv.protocol.FrontEndLimits;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvSecurity;
@@ -34,6 +35,7 @@ import io.quorate.kv.v1.WriteReply;
 import io.quorate.kv.v1.WriteRequest;
 import java.io.IOException;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -165,7 +167,13 @@ class GrpcFrontEndTest {
         GrpcFrontEnd made =
                 new GrpcFrontEnd(
                         new FrontEndContext("localhost:0", 100_000, service),
-                        new ServerLimits(connectionsMax, 4_096, UNREAD_MAX, LONG_NANOS, idleNanos));
+                        new FrontEndLimits(
+                                connectionsMax,
+                                4_096,
+                                UNREAD_MAX,
+                                0,
+                                Duration.ZERO,
+                                Duration.ofNanos(idleNanos)));
         opened.add(made::kill);
         return made;
     }

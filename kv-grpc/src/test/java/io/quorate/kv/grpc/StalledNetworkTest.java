@@ -9,6 +9,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.netty.NettyChannelBuilder;
 import io.quorate.kv.protocol.FrontEndContext;
+import io.quorate.kv.protocol.FrontEndLimits;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvService;
@@ -85,7 +86,8 @@ class StalledNetworkTest {
     void writesThatWaitInTheSocketAreUnknown() throws ReflectiveOperationException {
         Store store = new Store();
         GrpcFrontEnd frontEnd =
-                new GrpcFrontEnd(new FrontEndContext("localhost:0", 1 << 20, store));
+                new GrpcFrontEnd(
+                        new FrontEndContext("localhost:0", 1 << 20, store), FrontEndLimits.DEFAULT);
         try (TcpProxy proxy = TcpProxy.to(frontEnd.address())) {
             ManagedChannel channel = channelWithASmallBuffer(proxy.address());
             GrpcConnection connection = new GrpcConnection(channel, new Metadata());

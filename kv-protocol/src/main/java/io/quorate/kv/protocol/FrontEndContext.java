@@ -68,4 +68,10 @@ public record FrontEndContext(
     public int port() {
         return listen().port();
     }
+
+    /** The exception for {@link KvFrontEndProvider#serve} if the address cannot be bound. */
+    public IllegalStateException bindFailure(Throwable cause) {
+        return new IllegalStateException(
+                "cannot serve clients at " + address + ": " + cause.getMessage(), cause);
+    }
 }

@@ -1,8 +1,12 @@
 package io.quorate.kv.protocol;
 
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.Optional;
+import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The sender of a call, as far as the protocol knows it.
@@ -28,6 +32,26 @@ public record KvCaller(
             Optional<KvToken> token,
             boolean forwarded) {
         this(address, certificate, token, forwarded, Optional.empty());
+    }
+
+    /**
+     * The caller at the other end of a connection, without a token.
+     *
+     * @param tls the connection's session after its handshake; null without TLS
+     */
+    public static KvCaller ofPeer(@Nullable SocketAddress remote, @Nullable SSLSession tls) {
+        return new KvCaller(
+                remote instanceof InetSocketAddress socket
+                        ? Optional.ofNullable(socket.getAddress())
+                        : Optional.empty(),
+                CertificateNames.ofPeer(tls),
+                Optional.empty(),
+                false);
+    }
+
+    /** Returns a copy with the token of one call. */
+    public KvCaller withToken(Optional<KvToken> newToken) {
+        return new KvCaller(address, certificate, newToken, forwarded, patience);
     }
 
     /** The same with a call for which it waits as long as this. */

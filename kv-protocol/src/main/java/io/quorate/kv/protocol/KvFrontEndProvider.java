@@ -5,11 +5,31 @@ import io.quorate.api.Providers;
 import java.util.ServiceLoader;
 
 /**
- * Lets nodes serve clients over one protocol. A node that finds one has the settings {@code
- * server.NAME_listen} and {@code NAME_address} of members for it, and serves it at these addresses.
+ * Lets nodes serve clients over one protocol. For each provider that a node finds, it accepts the
+ * setting {@code server.NAME_listen} and the members' setting {@code NAME_address}, and serves the
+ * protocol at these addresses.
  *
  * <p>If the Java client speaks the protocol too, implement and declare a {@link KvProtocol}
  * instead.
+ *
+ * <p>A front end decodes requests and encodes replies. The rest is shared:
+ *
+ * <ul>
+ *   <li><b>Limits.</b> {@link FrontEndLimits#DEFAULT} limits connections, calls in flight, unread
+ *       replies and buffers. {@link FrontEndContext#messageBytesMax} limits a request.
+ *   <li><b>TLS.</b> {@link KvTls#serverEngines} creates the engine of each connection, and {@link
+ *       KvCaller#ofPeer} identifies the client from its address and its TLS session.
+ *   <li><b>Authorization.</b> Get the service for each call from {@link KvAdmission}. A front end
+ *       with its own commands checks them with {@link KvNode#refusal}.
+ *   <li><b>Batching.</b> Handle the requests of one read in an {@link io.quorate.api.Burst}, so
+ *       that the node proposes their writes together. Put replies in a {@link ReplyQueue}, so that
+ *       they share a flush.
+ *   <li><b>Deadlines and retries.</b> {@link SharedTimer} serves many deadlines with one timer, and
+ *       {@link Backoff} computes the delays between attempts.
+ * </ul>
+ *
+ * <p>Another API over gRPC needs even less. It implements {@code GrpcApi} in {@code kv-grpc}, whose
+ * server applies the limits and TLS, identifies callers, and answers health checks.
  */
 public interface KvFrontEndProvider extends Provider {
 

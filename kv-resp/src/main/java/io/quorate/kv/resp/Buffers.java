@@ -1,5 +1,6 @@
 package io.quorate.kv.resp;
 
+import io.quorate.kv.protocol.FrontEndLimits;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -13,8 +14,8 @@ record Buffers(long unreadBytesMax, long totalBytesMax, AtomicLong total) {
 
     static final int SMALL_BYTES = 64 << 10;
 
-    Buffers() {
-        this(64L << 20, 256L << 20, new AtomicLong());
+    Buffers(FrontEndLimits limits) {
+        this(limits.unreadBytesMax(), limits.bufferedBytesMax(), new AtomicLong());
     }
 
     /** Counts a change of what a connection holds, and returns whether it is within the limit. */

@@ -11,10 +11,12 @@ import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
 import io.quorate.api.HostPort;
 import io.quorate.kv.protocol.FrontEndContext;
+import io.quorate.kv.protocol.FrontEndLimits;
 import io.quorate.kv.protocol.KvFrontEnd;
 import io.quorate.kv.protocol.KvNode;
 import io.quorate.kv.resp.batch.Lanes;
@@ -26,6 +28,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLEngine;
 
 /**
  * Listens for clients. Each thread batches the commands of its own connections, so there are few
@@ -35,12 +39,12 @@ final class RespFrontEnd implements KvFrontEnd {
 
     private static final int THREADS_MAX = 8;
     private static final int BACKLOG = 1_024;
-    private static final long CLOSE_SECONDS = 2;
+    private static final long CLOSE_SECONDS = FrontEndLimits.SHUTDOWN_GRACE.toSeconds();
 
     private final FrontEndContext context;
     private final Server server;
-    private final Optional<ServerTls> tls;
-    private final Buffers buffers = new Buffers();
+    private final Optional<Supplier<SSLEngine>> tls;
+    private final Buffers buffers = new Buffers(FrontEndLimits.DEFAULT);
     private final Map<EventExecutor, Lanes> lanes = new ConcurrentHashMap<>();
     private final EventLoopGroup threads;
     private final Channel listener;
@@ -49,7 +53,7 @@ final class RespFrontEnd implements KvFrontEnd {
     RespFrontEnd(FrontEndContext context, KvNode node) {
         this.context = context;
         this.server = new Server(node);
-        this.tls = context.tls().map(files -> new ServerTls(files, context.certificates()));
+        this.tls = context.tls().map(files -> files.serverEngines(context.certificates()));
         this.threads =
                 new MultiThreadIoEventLoopGroup(
                         Math.min(THREADS_MAX, (Runtime.getRuntime().availableProcessors() + 1) / 2),
@@ -87,15 +91,14 @@ final class RespFrontEnd implements KvFrontEnd {
         } catch (Exception e) {
             // Netty rethrows the JDK's exceptions, checked ones too.
             threads.shutdownGracefully(0, 0, TimeUnit.SECONDS);
-            throw new IllegalStateException(
-                    "cannot serve clients at " + context.address() + ": " + e.getMessage(), e);
+            throw context.bindFailure(e);
         }
     }
 
     private final class Acceptor extends ChannelInitializer<Channel> {
         @Override
         protected void initChannel(Channel channel) {
-            tls.ifPresent(layer -> channel.pipeline().addLast(layer.newHandler()));
+            tls.ifPresent(engines -> channel.pipeline().addLast(new SslHandler(engines.get())));
             Connection.serve(
                     channel,
                     server,

@@ -6,27 +6,23 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.IdleStateEvent;
-import io.quorate.api.Burst;
 import io.quorate.kv.KvError;
 import io.quorate.kv.KvErrorCode;
-import io.quorate.kv.protocol.CertificateNames;
+import io.quorate.kv.protocol.FrontEndLimits;
 import io.quorate.kv.protocol.KvAdmission;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvService;
 import io.quorate.kv.protocol.KvToken;
-import io.quorate.kv.protocol.SharedTask;
+import io.quorate.kv.protocol.ReplyQueue;
 import io.quorate.kv.protocol.SharedTimer;
 import io.quorate.kv.v1.ErrorDetail;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.thrift.TApplicationException;
@@ -47,24 +43,23 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServedConnection.class);
 
+    private final Channel channel;
     private final KvAdmission admission;
-    private final ServerLimits limits;
+    private final FrontEndLimits limits;
     private final Set<Served<?>> underWay = ConcurrentHashMap.newKeySet();
-    private final Queue<Served<?>> answers = new ConcurrentLinkedQueue<>();
+    private final ReplyQueue<Served<?>> answers;
+    private final SharedTimer timer;
     private volatile boolean closing;
 
     /** The client at the other end, without a token; null until it is needed. */
     private @Nullable KvCaller peer;
 
-    /** Sends the answers that have gathered; null until the first call. */
-    private @Nullable SharedTask drain;
-
-    /** For calls whose client waits no longer; null until the first. */
-    private @Nullable SharedTimer timer;
-
-    ServedConnection(KvAdmission admission, ServerLimits limits) {
+    ServedConnection(Channel channel, KvAdmission admission, FrontEndLimits limits) {
+        this.channel = channel;
         this.admission = admission;
         this.limits = limits;
+        this.answers = new ReplyQueue<>(channel.eventLoop(), this::sendAnswers);
+        this.timer = new SharedTimer(channel.eventLoop(), this::endLate);
     }
 
     /** Begins to refuse calls, and returns whether others are still running. */
@@ -76,19 +71,18 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) throws Exception {
         if (message instanceof FrameDecoder.LargeFrame large) {
-            refuse(context.channel(), large);
+            refuse(large);
         } else {
             super.channelRead(context, message);
         }
     }
 
-    private static void refuse(Channel channel, FrameDecoder.LargeFrame large) throws TException {
+    private void refuse(FrameDecoder.LargeFrame large) throws TException {
         Frame frame = Frame.read(large.head);
         TMessage call = frame.message();
         KvError error = new KvError.TooLarge("request", large.length, large.lengthMax);
-        ErrorDetail detail = failure(error.code(), error.message(), false).detail();
+        ErrorDetail detail = KvFailure.answer(error.code(), error.message(), false).detail();
         write(
-                channel,
                 Frame.write(
                         frame.encoding(),
                         new TMessage(call.name, TMessageType.REPLY, call.seqid),
@@ -105,52 +99,48 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
         }
         Optional<KvMethod<?, ?>> method = ThriftCalls.method(message.name);
         if (method.isPresent()) {
-            serve(context.channel(), frame, method.get());
+            serve(frame, method.get());
         } else {
             refuse(
-                    context.channel(),
                     frame,
                     new TApplicationException(
                             TApplicationException.UNKNOWN_METHOD, "there is no such function"));
         }
-        readOn(context.channel());
+        readOn();
     }
 
-    private static void refuse(Channel channel, Frame frame, TApplicationException problem)
-            throws TException {
+    private void refuse(Frame frame, TApplicationException problem) throws TException {
         TMessage call = frame.message();
         write(
-                channel,
                 Frame.write(
                         frame.encoding(),
                         new TMessage(call.name, TMessageType.EXCEPTION, call.seqid),
                         problem::write));
     }
 
-    private <Q extends Message, A extends Message> void serve(
-            Channel channel, Frame frame, KvMethod<Q, A> method) throws TException {
+    private <Q extends Message, A extends Message> void serve(Frame frame, KvMethod<Q, A> method)
+            throws TException {
         ThriftCalls.Asked<Q> asked;
         try {
             asked = ThriftCalls.readArguments(frame.body(), method);
         } catch (TException e) {
             refuse(
-                    channel,
                     frame,
                     new TApplicationException(
                             TApplicationException.PROTOCOL_ERROR,
                             "the arguments cannot be read: " + e.getMessage()));
             return;
         }
-        Served<A> call = new Served<>(channel, frame, method, asked.timeoutMillis());
+        Served<A> call = new Served<>(frame, method, asked.timeoutMillis());
         if (closing) {
-            call.fail(failure(KvErrorCode.UNAVAILABLE, "the node ends", false));
+            call.fail(KvFailure.answer(KvErrorCode.UNAVAILABLE, "the node ends", false));
             return;
         }
         underWay.add(call);
         if (asked.timeoutMillis() > 0) {
-            timer(channel).by(call.deadlineNanos);
+            timer.by(call.deadlineNanos);
         }
-        KvCaller caller = caller(channel, asked.token());
+        KvCaller caller = caller(asked.token());
         KvService service =
                 admission.servedTo(
                         asked.timeoutMillis() > 0
@@ -174,33 +164,6 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
         }
     }
 
-    private SharedTimer timer(Channel channel) {
-        SharedTimer made =
-                timer == null ? new SharedTimer(channel.eventLoop(), this::endLate) : timer;
-        timer = made;
-        return made;
-    }
-
-    private SharedTask drain(Channel channel) {
-        SharedTask made =
-                drain == null
-                        ? new SharedTask(
-                                Burst::atEnd,
-                                task -> inLoop(channel, task),
-                                () -> sendAnswers(channel))
-                        : drain;
-        drain = made;
-        return made;
-    }
-
-    private static void inLoop(Channel channel, Runnable task) {
-        try {
-            channel.eventLoop().execute(task);
-        } catch (RejectedExecutionException e) {
-            LOG.debug("{} is closed already", channel.remoteAddress());
-        }
-    }
-
     /** Ends the calls whose clients wait no longer. */
     private void endLate() {
         long now = System.nanoTime();
@@ -211,48 +174,32 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
             if (call.deadlineNanos - now <= 0) {
                 call.timeOut();
             } else {
-                timer(call.channel).by(call.deadlineNanos);
+                timer.by(call.deadlineNanos);
             }
         }
     }
 
-    private KvCaller caller(Channel channel, Optional<KvToken> token) {
-        KvCaller known = peer;
-        if (known == null) {
+    private KvCaller caller(Optional<KvToken> token) {
+        if (peer == null) {
             @Nullable SslHandler tls = channel.pipeline().get(SslHandler.class);
-            known =
-                    new KvCaller(
-                            channel.remoteAddress() instanceof InetSocketAddress from
-                                    ? Optional.ofNullable(from.getAddress())
-                                    : Optional.empty(),
-                            CertificateNames.ofPeer(tls == null ? null : tls.engine().getSession()),
-                            Optional.empty(),
-                            false);
-            peer = known;
+            peer =
+                    KvCaller.ofPeer(
+                            channel.remoteAddress(),
+                            tls == null ? null : tls.engine().getSession());
         }
-        return token.isEmpty()
-                ? known
-                : new KvCaller(known.address(), known.certificate(), token, false);
+        return token.isEmpty() ? peer : peer.withToken(token);
     }
 
-    private static KvFailure failure(String code, String message, boolean outcomeUnknown) {
-        return KvFailure.answer(
-                ErrorDetail.newBuilder()
-                        .setCode(code)
-                        .setMessage(message)
-                        .setOutcomeUnknown(outcomeUnknown)
-                        .build());
-    }
-
-    private static void write(Channel channel, TMemoryBuffer frame) {
+    private void write(TMemoryBuffer frame) {
         FrameBatch batch = new FrameBatch(channel);
         batch.add(frame);
         batch.flush();
     }
 
-    private void sendAnswers(Channel channel) {
+    private void sendAnswers() {
         FrameBatch batch = new FrameBatch(channel);
-        for (Served<?> call = answers.poll(); call != null; call = answers.poll()) {
+        Queue<Served<?>> pending = answers.pending();
+        for (Served<?> call = pending.poll(); call != null; call = pending.poll()) {
             TMemoryBuffer frame = call.frame;
             if (frame != null) {
                 batch.add(frame);
@@ -265,28 +212,28 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
             LOG.debug("leaves {}, which does not read", channel.remoteAddress());
             channel.close();
         }
-        readOn(channel);
+        readOn();
     }
 
     /** Reads as long as there is room for another call and its answer. */
-    private void readOn(Channel channel) {
-        boolean reads = hasRoom(channel);
+    private void readOn() {
+        boolean reads = hasRoom();
         if (channel.config().isAutoRead() != reads) {
             channel.config().setAutoRead(reads);
             // A call that ended just before saw that reading was on, and did not resume it.
-            if (!reads && hasRoom(channel)) {
+            if (!reads && hasRoom()) {
                 channel.config().setAutoRead(true);
             }
         }
     }
 
-    private boolean hasRoom(Channel channel) {
+    private boolean hasRoom() {
         return underWay.size() < limits.callsMax() && channel.isWritable();
     }
 
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext context) {
-        readOn(context.channel());
+        readOn();
         context.fireChannelWritabilityChanged();
     }
 
@@ -312,31 +259,29 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
 
     /** One running call. It is answered once. */
     private final class Served<A extends Message> {
-        private final Channel channel;
+
         private final Frame.Encoding encoding;
         private final TMessage head;
         private final boolean mayHaveAnEffect;
         private final long timeoutMillis;
         private final long deadlineNanos;
-        private final SharedTask drain;
+
         private final AtomicBoolean answered = new AtomicBoolean();
         private volatile @Nullable TMemoryBuffer frame;
         private volatile @Nullable PageSink<A> sink;
 
-        Served(Channel channel, Frame frame, KvMethod<?, A> method, long timeoutMillis) {
-            this.channel = channel;
+        Served(Frame frame, KvMethod<?, A> method, long timeoutMillis) {
             this.encoding = frame.encoding();
             this.head =
                     new TMessage(frame.message().name, TMessageType.REPLY, frame.message().seqid);
             this.mayHaveAnEffect = method == KvMethod.WRITE;
             this.timeoutMillis = timeoutMillis;
             this.deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
-            this.drain = drain(channel);
         }
 
         void timeOut() {
             fail(
-                    failure(
+                    KvFailure.answer(
                             KvErrorCode.TIMEOUT,
                             "not done within " + timeoutMillis + " ms",
                             mayHaveAnEffect));
@@ -367,9 +312,7 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
             answers.add(this);
             if (isLarge && channel.eventLoop().inEventLoop()) {
                 // Before the next call is read: the client may not read its answers.
-                sendAnswers(channel);
-            } else {
-                drain.request();
+                sendAnswers();
             }
         }
 

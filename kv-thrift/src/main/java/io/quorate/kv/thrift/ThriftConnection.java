@@ -1,18 +1,23 @@
 package io.quorate.kv.thrift;
 
 import com.google.protobuf.Message;
+import io.quorate.api.HostPort;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvConnection;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
+import io.quorate.kv.protocol.KvProtocol;
 import io.quorate.kv.protocol.KvSecurity;
 import io.quorate.kv.protocol.KvSink;
 import io.quorate.kv.protocol.KvStream;
 import io.quorate.kv.protocol.KvToken;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLEngine;
 import org.apache.thrift.TException;
 import org.jspecify.annotations.Nullable;
 
@@ -21,8 +26,8 @@ final class ThriftConnection implements KvConnection {
 
     private static final long END_SECONDS_MAX = 5;
 
-    private final String endpoint;
-    private final @Nullable TlsLayer tls;
+    private final HostPort node;
+    private final @Nullable Supplier<SSLEngine> tls;
     private final Optional<KvToken> token;
     private final ClientThreads threads;
     private final ClientThreads.Running running;
@@ -30,8 +35,9 @@ final class ThriftConnection implements KvConnection {
     private boolean closed;
 
     ThriftConnection(String endpoint, KvSecurity security, ClientThreads threads) {
-        this.endpoint = endpoint;
-        this.tls = TlsLayer.ofClient(security.tls());
+        HostPort address = KvProtocol.endpoint(endpoint);
+        this.node = address;
+        this.tls = security.tls().map(files -> files.clientEngines(address)).orElse(null);
         this.token = security.tokenAt(endpoint);
         this.threads = threads;
         this.running = threads.acquire();
@@ -58,7 +64,7 @@ final class ThriftConnection implements KvConnection {
             return null;
         }
         if (link == null || link.isOver()) {
-            link = ThriftLink.to(endpoint, tls, token, running);
+            link = ThriftLink.to(node, tls, token, running);
         }
         return link;
     }
@@ -102,7 +108,7 @@ final class ThriftConnection implements KvConnection {
         }
         try {
             last.over().get(END_SECONDS_MAX, TimeUnit.SECONDS);
-        } catch (java.util.concurrent.ExecutionException | TimeoutException e) {
+        } catch (ExecutionException | TimeoutException e) {
             // Its threads end without being stopped.
             return;
         }

@@ -11,10 +11,12 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.flow.FlowControlHandler;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.quorate.api.HostPort;
 import io.quorate.kv.protocol.FrontEndContext;
+import io.quorate.kv.protocol.FrontEndLimits;
 import io.quorate.kv.protocol.KvFrontEnd;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -25,6 +27,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,25 +42,28 @@ final class ThriftFrontEnd implements KvFrontEnd {
     private static final Logger LOG = LoggerFactory.getLogger(ThriftFrontEnd.class);
 
     private static final int BACKLOG = 1_024;
-    private static final long CLOSE_NANOS = TimeUnit.SECONDS.toNanos(2);
+    private static final long CLOSE_NANOS = FrontEndLimits.SHUTDOWN_GRACE.toNanos();
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
     /** A request up to this size is refused alone; a larger one ends its connection. */
     private static final int SKIPPED_BYTES_MAX = 256 << 20;
 
     private final FrontEndContext context;
-    private final ServerLimits limits;
-    private final @Nullable TlsLayer tls;
+    private final FrontEndLimits limits;
+    private final @Nullable Supplier<SSLEngine> tls;
     private final EventLoopGroup threads;
     private final Map<Channel, ServedConnection> connections = new ConcurrentHashMap<>();
     private final AtomicLong partialBytes = new AtomicLong();
     private final Channel server;
     private volatile boolean closed;
 
-    ThriftFrontEnd(FrontEndContext context, ServerLimits limits) {
+    ThriftFrontEnd(FrontEndContext context, FrontEndLimits limits) {
         this.context = context;
         this.limits = limits;
-        this.tls = TlsLayer.ofNode(context.tls(), context.certificates());
+        this.tls =
+                context.tls()
+                        .map(files -> files.serverEngines(context.certificates()))
+                        .orElse(null);
         this.threads =
                 new MultiThreadIoEventLoopGroup(
                         Math.max(2, Runtime.getRuntime().availableProcessors()),
@@ -84,22 +91,15 @@ final class ThriftFrontEnd implements KvFrontEnd {
                     .bind(new InetSocketAddress(context.host(), context.port()))
                     .syncUninterruptibly()
                     .channel();
-        } catch (RuntimeException | Error e) {
-            throw refused(e);
-        } catch (Exception e) {
+        } catch (Exception | Error e) {
             // Netty rethrows the JDK's exceptions, checked ones too.
-            throw refused(e);
+            threads.shutdownGracefully(0, 0, TimeUnit.SECONDS);
+            throw context.bindFailure(e);
         }
     }
 
-    private IllegalStateException refused(Throwable why) {
-        threads.shutdownGracefully(0, 0, TimeUnit.SECONDS);
-        return new IllegalStateException(
-                "cannot serve clients at " + context.address() + ": " + why.getMessage(), why);
-    }
-
     private void admit(SocketChannel channel) {
-        ServedConnection connection = new ServedConnection(context.admission(), limits);
+        ServedConnection connection = new ServedConnection(channel, context.admission(), limits);
         connections.put(channel, connection);
         channel.closeFuture().addListener(end -> connections.remove(channel));
         if (connections.size() > limits.connectionsMax() || closed) {
@@ -108,7 +108,7 @@ final class ThriftFrontEnd implements KvFrontEnd {
             return;
         }
         if (tls != null) {
-            channel.pipeline().addLast(tls.called(channel));
+            channel.pipeline().addLast(new SslHandler(tls.get()));
         }
         channel.pipeline()
                 .addLast(
@@ -116,10 +116,12 @@ final class ThriftFrontEnd implements KvFrontEnd {
                                 context.messageBytesMax(),
                                 SKIPPED_BYTES_MAX,
                                 partialBytes,
-                                limits.partialBytesMax(),
-                                limits.frameNanos()))
+                                limits.bufferedBytesMax(),
+                                limits.requestTimeout().toNanos()))
                 .addLast(new FlowControlHandler())
-                .addLast(new IdleStateHandler(0, 0, limits.idleNanos(), TimeUnit.NANOSECONDS))
+                .addLast(
+                        new IdleStateHandler(
+                                0, 0, limits.idleTimeout().toNanos(), TimeUnit.NANOSECONDS))
                 .addLast(connection);
     }
 

@@ -1,6 +1,7 @@
 package io.quorate.kv.thrift;
 
 import io.quorate.kv.protocol.FrontEndContext;
+import io.quorate.kv.protocol.FrontEndLimits;
 import io.quorate.kv.protocol.KvConnection;
 import io.quorate.kv.protocol.KvFrontEnd;
 import io.quorate.kv.protocol.KvProtocol;
@@ -40,6 +41,6 @@ public final class ThriftKvProtocol implements KvProtocol {
 
     @Override
     public KvFrontEnd serve(FrontEndContext context) {
-        return new ThriftFrontEnd(context, ServerLimits.DEFAULT);
+        return new ThriftFrontEnd(context, FrontEndLimits.DEFAULT);
     }
 }

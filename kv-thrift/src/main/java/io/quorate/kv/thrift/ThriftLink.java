@@ -18,27 +18,22 @@ import io.netty.handler.timeout.IdleStateHandler;
 import io.quorate.api.HostPort;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.Callbacks;
+import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
-import io.quorate.kv.protocol.KvProtocol;
 import io.quorate.kv.protocol.KvToken;
-import io.quorate.kv.protocol.SharedTask;
-import io.quorate.kv.protocol.SharedTimer;
+import io.quorate.kv.protocol.PendingCalls;
 import io.quorate.kv.v1.PingRequest;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
-import java.util.ArrayDeque;
-import java.util.HashMap;
-import java.util.Iterator;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLEngine;
 import org.apache.thrift.TException;
 import org.apache.thrift.protocol.TMessage;
 import org.apache.thrift.protocol.TMessageType;
@@ -65,47 +60,43 @@ final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
     private static final long IDLE_SECONDS_MAX = 300;
     private static final long FRAME_SECONDS_MAX = 60;
 
-    private final String host;
-    private final int port;
-    private final @Nullable TlsLayer tls;
+    private final HostPort node;
+    private final @Nullable Supplier<SSLEngine> tls;
     private final Optional<KvToken> token;
     private final EventLoop loop;
     private final Callbacks callbacks;
-    private final SharedTimer timer;
+    private final PendingCalls<ThriftCall<?>> calls;
     private final AtomicInteger numbers = new AtomicInteger();
-    private final Queue<PendingCall<?>> offered = new ConcurrentLinkedQueue<>();
-    private final SharedTask drain =
-            new SharedTask(Callbacks::afterwards, this::inLoop, this::drain);
-    private final Map<Integer, PendingCall<?>> pending = new HashMap<>();
-    private final Queue<PendingCall<?>> waiting = new ArrayDeque<>();
+
     private final CompletableFuture<Void> over = new CompletableFuture<>();
     private @Nullable Channel channel;
     private boolean begun;
     private boolean askedForLife;
 
+    /** Why calls are no longer sent. Callers read it once the event loop has stopped. */
+    private volatile String closeReason = "the client is closed";
+
     private ThriftLink(
-            String host,
-            int port,
-            @Nullable TlsLayer tls,
+            HostPort node,
+            @Nullable Supplier<SSLEngine> tls,
             Optional<KvToken> token,
             ClientThreads.Running threads) {
-        this.host = host;
-        this.port = port;
+        this.node = node;
         this.tls = tls;
         this.token = token;
         this.loop = threads.loop();
         this.callbacks = new Callbacks();
-        this.timer = new SharedTimer(loop, this::giveUpLate);
+        this.calls = new PendingCalls<>(loop, callbacks, this::send, this::failUnsent);
     }
 
     /** Begins to connect. */
     static ThriftLink to(
-            String endpoint,
-            @Nullable TlsLayer tls,
+            HostPort node,
+            @Nullable Supplier<SSLEngine> tls,
             Optional<KvToken> token,
             ClientThreads.Running threads) {
-        HostPort node = KvProtocol.endpoint(endpoint);
-        ThriftLink link = new ThriftLink(node.host(), node.port(), tls, token, threads);
+
+        ThriftLink link = new ThriftLink(node, tls, token, threads);
         threads.run(link::resolve);
         return link;
     }
@@ -121,10 +112,10 @@ final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
 
     private void resolve() {
         try {
-            InetAddress[] found = InetAddress.getAllByName(host);
+            InetAddress[] found = InetAddress.getAllByName(node.host());
             inLoop(() -> connect(found, 0));
         } catch (UnknownHostException e) {
-            inLoop(() -> end("the host '" + host + "' is not known"));
+            inLoop(() -> end("the host '" + node.host() + "' is not known"));
         }
     }
 
@@ -147,7 +138,7 @@ final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
                                         prepare(made);
                                     }
                                 })
-                        .connect(new InetSocketAddress(addresses[next], port));
+                        .connect(new InetSocketAddress(addresses[next], node.port()));
         channel = attempt.channel();
         attempt.addListener(
                 // Without a socket the attempt fails outside the loop.
@@ -166,7 +157,7 @@ final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
 
     private void prepare(SocketChannel made) {
         if (tls != null) {
-            made.pipeline().addLast(tls.calling(made, host, port));
+            made.pipeline().addLast(new SslHandler(tls.get()));
         }
         made.pipeline()
                 .addLast(
@@ -209,7 +200,7 @@ final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
             end("it ended the connection");
             return;
         }
-        send(made);
+        send();
     }
 
     /** Makes a call; the result is that of {@link ThriftConnection#call}. */
@@ -223,11 +214,9 @@ final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
                         Frame.Encoding.COMPACT,
                         new TMessage(ThriftCalls.function(method), TMessageType.CALL, number),
                         out -> ThriftCalls.writeArguments(out, request, millis, token));
-        PendingCall<A> call =
-                new PendingCall<>(number, method, frame, System.nanoTime() + timeoutNanos);
-        offered.add(call);
-        drain.request();
-        return call.answer();
+        ThriftCall<A> call = new ThriftCall<>(number, method, frame, timeoutNanos);
+        calls.submit(call);
+        return call.future();
     }
 
     private void inLoop(Runnable task) {
@@ -240,75 +229,45 @@ final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
         }
     }
 
-    /** Sends the calls that have gathered. */
-    private void drain() {
-        for (PendingCall<?> call = offered.poll(); call != null; call = offered.poll()) {
-            if (isOver()) {
-                fail(call, KvErrorCode.UNAVAILABLE, "the connection has ended");
-            } else {
-                pending.put(call.number(), call);
-                waiting.add(call);
-                timer.by(call.deadlineNanos());
-            }
-        }
-        Channel made = channel;
-        if (made != null && begun) {
-            send(made);
-        }
-        callbacks.wake();
-    }
-
     /**
      * Sends as long as the network accepts more: a call that has not left can be abandoned without
      * any effect.
      */
-    private void send(Channel made) {
+    private void send() {
+        Channel made = channel;
+        if (made == null || !begun) {
+            return;
+        }
         FrameBatch batch = new FrameBatch(made);
-        while (made.isWritable() && !waiting.isEmpty()) {
-            PendingCall<?> call = waiting.remove();
-            if (pending.containsKey(call.number())) {
-                batch.add(call.leaves());
-            }
+        while (made.isWritable() && !calls.unsent().isEmpty()) {
+            ThriftCall<?> call = calls.unsent().remove();
+            calls.markSent(call);
+            batch.add(call.request());
         }
         batch.flush();
     }
 
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext context) {
-        send(context.channel());
+        send();
     }
 
-    private void fail(PendingCall<?> call, String code, String reason) {
-        call.fail(code, reason);
+    private void failUnsent(ThriftCall<?> call) {
+        call.setFailure(KvFailure.silence(KvErrorCode.UNAVAILABLE, closeReason, false));
         callbacks.add(call);
-    }
-
-    private void giveUpLate() {
-        long now = System.nanoTime();
-        Iterator<PendingCall<?>> calls = pending.values().iterator();
-        while (calls.hasNext()) {
-            PendingCall<?> call = calls.next();
-            if (call.deadlineNanos() - now <= 0) {
-                calls.remove();
-                fail(call, KvErrorCode.DEADLINE_EXCEEDED, "");
-            } else {
-                timer.by(call.deadlineNanos());
-            }
-        }
-        callbacks.wake();
     }
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, byte[] bytes) throws TException {
         askedForLife = false;
         Frame frame = Frame.read(bytes);
-        PendingCall<?> call = pending.remove(frame.message().seqid);
+        ThriftCall<?> call = calls.findSent(frame.message().seqid);
         // An abandoned call may still be answered.
         if (call != null) {
             try {
-                call.take(frame);
+                call.readResponse(frame);
             } finally {
-                callbacks.add(call);
+                calls.complete(call);
             }
         }
     }
@@ -323,7 +282,7 @@ final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
         if (!(event instanceof IdleStateEvent idle)) {
             return;
         }
-        if (pending.isEmpty()) {
+        if (calls.isEmpty()) {
             if (idle.state() == IdleState.ALL_IDLE) {
                 end("nobody used it");
             }
@@ -361,10 +320,7 @@ final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
         if (channel != null && channel.isRegistered()) {
             channel.close();
         }
-        timer.cancel();
-        pending.values().forEach(call -> fail(call, KvErrorCode.UNAVAILABLE, why));
-        pending.clear();
-        waiting.clear();
-        callbacks.wake();
+        closeReason = why;
+        calls.close(KvFailure.silence(KvErrorCode.UNAVAILABLE, why, true));
     }
 }

@@ -6,15 +6,16 @@ import com.google.protobuf.Message;
 import io.netty.channel.ChannelConfig;
 import io.netty.channel.DefaultChannelConfig;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.quorate.kv.protocol.FrontEndLimits;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvService;
 import io.quorate.kv.protocol.KvSink;
 import io.quorate.kv.protocol.KvStream;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import org.apache.thrift.TException;
 import org.apache.thrift.protocol.TMessage;
 import org.apache.thrift.protocol.TMessageType;
@@ -66,13 +67,14 @@ class ServedConnectionTest {
 
     @Test
     void readingGoesOnThoughItsCallEndsJustWhenItIsStopped() throws TException {
-        long hour = TimeUnit.HOURS.toNanos(1);
+        Duration hour = Duration.ofHours(1);
         Channel channel = new Channel();
         channel.pipeline()
                 .addLast(
                         new ServedConnection(
+                                channel,
                                 (caller, method) -> service,
-                                new ServerLimits(1, 1, 1 << 20, 1 << 20, hour, hour)));
+                                new FrontEndLimits(1, 1, 1 << 20, 1 << 20, hour, hour)));
         TMemoryBuffer call =
                 Frame.write(
                         Frame.Encoding.COMPACT,

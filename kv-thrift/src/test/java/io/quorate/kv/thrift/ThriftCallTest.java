@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.quorate.kv.protocol.FrontEndContext;
+import io.quorate.kv.protocol.FrontEndLimits;
 import io.quorate.kv.protocol.KvAdmission;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvConnection;
@@ -147,7 +148,7 @@ class ThriftCallTest {
                                 100_000,
                                 admission,
                                 false),
-                        ServerLimits.DEFAULT);
+                        FrontEndLimits.DEFAULT);
         opened.add(frontEnd::kill);
         return frontEnd;
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.quorate.kv.protocol.FrontEndContext;
+import io.quorate.kv.protocol.FrontEndLimits;
 import io.quorate.kv.protocol.KvConnection;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
@@ -25,6 +26,7 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -107,7 +109,7 @@ class ThriftFrontEndTest {
         }
     }
 
-    private ThriftFrontEnd frontEnd(ServerLimits limits) {
+    private ThriftFrontEnd frontEnd(FrontEndLimits limits) {
         ThriftFrontEnd made =
                 new ThriftFrontEnd(
                         new FrontEndContext("localhost:0", FRAME_BYTES_MAX, service), limits);
@@ -175,7 +177,7 @@ class ThriftFrontEndTest {
     @ParameterizedTest
     @EnumSource
     void answersInTheProtocolOfTheCall(Frame.Encoding encoding) throws Exception {
-        Socket socket = socket(frontEnd(ServerLimits.DEFAULT));
+        Socket socket = socket(frontEnd(FrontEndLimits.DEFAULT));
         PingRequest request =
                 PingRequest.newBuilder().setPayload(ByteString.copyFromUtf8("hello")).build();
         socket.getOutputStream().write(call(encoding, "ping", request));
@@ -188,7 +190,7 @@ class ThriftFrontEndTest {
 
     @Test
     void unknownFunctionIsRefusedAndTheConnectionGoesOn() throws Exception {
-        Socket socket = socket(frontEnd(ServerLimits.DEFAULT));
+        Socket socket = socket(frontEnd(FrontEndLimits.DEFAULT));
         socket.getOutputStream()
                 .write(call(Frame.Encoding.BINARY, "nosuch", PingRequest.getDefaultInstance()));
         Frame refusal = answer(socket);
@@ -204,7 +206,7 @@ class ThriftFrontEndTest {
     @EnumSource
     void argumentsThatCannotBeReadAreRefusedAndTheConnectionGoesOn(Frame.Encoding encoding)
             throws Exception {
-        Socket socket = socket(frontEnd(ServerLimits.DEFAULT));
+        Socket socket = socket(frontEnd(FrontEndLimits.DEFAULT));
         byte[] noText =
                 call(encoding, "get", GetRequest.newBuilder().setColumnFamily("x#y").build());
         for (int i = 0; i < noText.length; i++) {
@@ -251,7 +253,7 @@ class ThriftFrontEndTest {
     @ParameterizedTest
     @ValueSource(bytes = {TMessageType.REPLY, TMessageType.EXCEPTION, TMessageType.ONEWAY})
     void onlyCallsAreTaken(byte type) throws Exception {
-        Socket socket = socket(frontEnd(ServerLimits.DEFAULT));
+        Socket socket = socket(frontEnd(FrontEndLimits.DEFAULT));
         socket.getOutputStream().write(writeCall(type, 0));
         assertThat(isEnded(socket)).isTrue();
         assertThat(service.writes).isEmpty();
@@ -260,7 +262,7 @@ class ThriftFrontEndTest {
     @ParameterizedTest
     @ValueSource(longs = {Long.MIN_VALUE, -1, 0, Long.MAX_VALUE})
     void callsMayTakeAsLongAsTheyTake(long timeoutMillis) throws Exception {
-        Socket socket = socket(frontEnd(ServerLimits.DEFAULT));
+        Socket socket = socket(frontEnd(FrontEndLimits.DEFAULT));
         socket.getOutputStream().write(writeCall(TMessageType.CALL, timeoutMillis));
         await(() -> service.writes.size() == 1);
         // A timeout without any delay would end the call before this.
@@ -282,14 +284,14 @@ class ThriftFrontEndTest {
                 "\u0000\u0000\u0000\u0005hello"
             })
     void connectionsOfStrangersAreClosed(String bytes) throws IOException {
-        Socket socket = socket(frontEnd(ServerLimits.DEFAULT));
+        Socket socket = socket(frontEnd(FrontEndLimits.DEFAULT));
         socket.getOutputStream().write(bytes.getBytes(StandardCharsets.ISO_8859_1));
         assertThat(isEnded(socket)).isTrue();
     }
 
     @Test
     void frameThatIsTooLargeIsRefusedByItsLength() throws Exception {
-        ThriftFrontEnd frontEnd = frontEnd(ServerLimits.DEFAULT);
+        ThriftFrontEnd frontEnd = frontEnd(FrontEndLimits.DEFAULT);
         Socket socket = socket(frontEnd);
         OutputStream out = socket.getOutputStream();
         out.write(ByteBuffer.allocate(4).putInt(FRAME_BYTES_MAX + 1).array());
@@ -303,7 +305,7 @@ class ThriftFrontEndTest {
 
     @Test
     void requestThatIsTooLargeIsRefusedAndTheOtherCallsGoOn() throws Exception {
-        KvConnection client = client(frontEnd(ServerLimits.DEFAULT));
+        KvConnection client = client(frontEnd(FrontEndLimits.DEFAULT));
         CompletableFuture<WriteReply> slow =
                 client.call(KvMethod.WRITE, WriteRequest.getDefaultInstance(), LONG_NANOS);
         await(() -> service.writes.size() == 1);
@@ -427,7 +429,7 @@ class ThriftFrontEndTest {
     @ValueSource(strings = {"write", "get"})
     void callEndsWhenItsCallerNoLongerWaitsAndIsAnsweredOnce(String function) throws Exception {
         service.holdsGets = true;
-        Socket socket = socket(frontEnd(ServerLimits.DEFAULT));
+        Socket socket = socket(frontEnd(FrontEndLimits.DEFAULT));
         KvMethod<?, ?> method = ThriftCalls.method(function).orElseThrow();
         socket.getOutputStream()
                 .write(
@@ -460,7 +462,7 @@ class ThriftFrontEndTest {
 
     @Test
     void closingLetsCallsEndAndRefusesOthersUntilThen() throws Exception {
-        ThriftFrontEnd frontEnd = frontEnd(ServerLimits.DEFAULT);
+        ThriftFrontEnd frontEnd = frontEnd(FrontEndLimits.DEFAULT);
         KvConnection client = client(frontEnd);
         CompletableFuture<WriteReply> underWay =
                 client.call(KvMethod.WRITE, WriteRequest.getDefaultInstance(), LONG_NANOS);
@@ -491,10 +493,10 @@ class ThriftFrontEndTest {
 
     @Test
     void addressThatCannotBeListenedAtIsNamed() {
-        ThriftFrontEnd first = frontEnd(ServerLimits.DEFAULT);
+        ThriftFrontEnd first = frontEnd(FrontEndLimits.DEFAULT);
         FrontEndContext taken = new FrontEndContext(first.address(), FRAME_BYTES_MAX, service);
         org.assertj.core.api.Assertions.assertThatThrownBy(
-                        () -> new ThriftFrontEnd(taken, ServerLimits.DEFAULT))
+                        () -> new ThriftFrontEnd(taken, FrontEndLimits.DEFAULT))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("cannot serve clients at " + first.address());
     }
@@ -512,15 +514,15 @@ class ThriftFrontEndTest {
         throw new AssertionError("it succeeded");
     }
 
-    private static ServerLimits limits(
+    private static FrontEndLimits limits(
             int connections, int calls, long partial, long unread, long frame, long idle) {
-        return new ServerLimits(
+        return new FrontEndLimits(
                 connections,
                 calls,
-                partial,
                 unread,
-                TimeUnit.MILLISECONDS.toNanos(frame),
-                TimeUnit.MILLISECONDS.toNanos(idle));
+                partial,
+                Duration.ofMillis(frame),
+                Duration.ofMillis(idle));
     }
 
     private static void await(BooleanSupplier condition) {

@@ -3,7 +3,6 @@ package io.quorate.kv.resp.command;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
 import io.quorate.kv.KvErrorCode;
-import io.quorate.kv.protocol.CertificateNames;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvNode;
@@ -11,7 +10,6 @@ import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.KvToken;
 import io.quorate.kv.resp.wire.RespError;
 import io.quorate.kv.v1.ErrorDetail;
-import java.net.InetSocketAddress;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -98,12 +96,8 @@ final class Identity {
     /** Called once a request has arrived, when the handshake of TLS is over. */
     private KvCaller callerWith(Optional<KvToken> shown) {
         SslHandler tls = channel.pipeline().get(SslHandler.class);
-        return new KvCaller(
-                channel.remoteAddress() instanceof InetSocketAddress from
-                        ? Optional.ofNullable(from.getAddress())
-                        : Optional.empty(),
-                CertificateNames.ofPeer(tls == null ? null : tls.engine().getSession()),
-                shown,
-                false);
+        return KvCaller.ofPeer(
+                        channel.remoteAddress(), tls == null ? null : tls.engine().getSession())
+                .withToken(shown);
     }
 }

@@ -1,6 +1,7 @@
 package io.quorate.kv.resp.command;
 
 import io.netty.channel.Channel;
+import io.quorate.kv.protocol.FrontEndLimits;
 import io.quorate.kv.protocol.KvNode;
 import java.util.Collection;
 import java.util.Collections;
@@ -18,7 +19,7 @@ public final class Server {
     private final KvNode node;
     private final Map<Long, Client> clients = new ConcurrentSkipListMap<>();
     private final AtomicLong lastId = new AtomicLong();
-    private volatile int clientsMax = 10_000;
+    private volatile int clientsMax = FrontEndLimits.DEFAULT.connectionsMax();
     private volatile int idleSecondsMax;
 
     public Server(KvNode node) {

@@ -1,0 +1,117 @@
+package io.quorate.kv.grpc;
+
+import com.google.protobuf.Message;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerServiceDefinition;
+import io.grpc.stub.ServerCalls;
+import io.netty.channel.EventLoopGroup;
+import io.netty.util.concurrent.EventExecutor;
+import io.quorate.kv.protocol.FrontEndContext;
+import io.quorate.kv.protocol.KvMethod;
+import io.quorate.kv.protocol.KvService;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Quorate's own gRPC services: {@code KvService}, {@code KvCalls} and {@code AdminService}. */
+final class KvGrpcApi implements GrpcApi {
+
+    private final FrontEndContext context;
+    private final Set<ServedCalls> streams = ConcurrentHashMap.newKeySet();
+
+    /** Whether new streams must end at once; set before the existing ones are ended. */
+    private volatile boolean closing;
+
+    KvGrpcApi(FrontEndContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public List<ServerServiceDefinition> services(EventLoopGroup eventLoops) {
+        List<ServerServiceDefinition> services = new ArrayList<>();
+        services.add(definition(GrpcMethods.SERVICE, KvMethod.all()));
+        services.add(
+                ServerServiceDefinition.builder(Batches.SERVICE)
+                        .addMethod(Batches.STREAM, (stream, headers) -> serve(stream, eventLoops))
+                        .build());
+        if (context.administers()) {
+            services.add(definition(GrpcMethods.ADMIN_SERVICE, KvMethod.administration()));
+        }
+        return services;
+    }
+
+    private ServerServiceDefinition definition(String name, List<KvMethod<?, ?>> methods) {
+        ServerServiceDefinition.Builder definition = ServerServiceDefinition.builder(name);
+        methods.forEach(method -> add(definition, method));
+        return definition.build();
+    }
+
+    private <Q extends Message, A extends Message> void add(
+            ServerServiceDefinition.Builder definition, KvMethod<Q, A> method) {
+        definition.addMethod(
+                GrpcMethods.of(method), method.isStream() ? streaming(method) : unary(method));
+    }
+
+    private <Q extends Message, A extends Message> ServerCallHandler<Q, A> unary(
+            KvMethod<Q, A> method) {
+        return ServerCalls.asyncUnaryCall(
+                (request, observer) ->
+                        CallContext.reply(observer, service(method).call(method, request)));
+    }
+
+    private <Q extends Message, A extends Message> ServerCallHandler<Q, A> streaming(
+            KvMethod<Q, A> method) {
+        return ServerCalls.asyncServerStreamingCall(
+                (request, observer) ->
+                        CallContext.stream(
+                                observer, sink -> service(method).open(method, request, sink)));
+    }
+
+    private KvService service(KvMethod<?, ?> method) {
+        return context.admission().servedTo(CallContext.caller(), method);
+    }
+
+    private ServerCall.Listener<byte[]> serve(
+            ServerCall<byte[], byte[]> stream, EventLoopGroup eventLoops) {
+        ServedConnection connection = CallContext.connection();
+        if (!connection.admitStream()) {
+            connection.streamEnded();
+            return CallContext.refuse(stream, Overload.STREAMS.failure());
+        }
+        ServedCalls served =
+                new ServedCalls(
+                        stream,
+                        currentLoop(eventLoops),
+                        context.admission(),
+                        CallContext.caller(),
+                        connection.new Answer(),
+                        connection.calls(),
+                        ended -> {
+                            streams.remove(ended);
+                            connection.streamEnded();
+                        });
+        streams.add(served);
+        served.begin();
+        if (closing) {
+            served.end();
+        }
+        return served;
+    }
+
+    private static EventExecutor currentLoop(EventLoopGroup eventLoops) {
+        for (EventExecutor loop : eventLoops) {
+            if (loop.inEventLoop()) {
+                return loop;
+            }
+        }
+        throw new IllegalStateException("a call started outside the front end's event loops");
+    }
+
+    @Override
+    public void endStreams() {
+        closing = true;
+        streams.forEach(ServedCalls::end);
+    }
+}
