@@ -31,8 +31,8 @@ final class Calls implements AutoCloseable {
     private final Supplier<Duration> timeLeft;
     private final Routes routes;
 
-    /** The pauses that have not elapsed. Closing the client fails them. */
-    private final Set<CompletableFuture<Void>> pauses = ConcurrentHashMap.newKeySet();
+    /** For each pause that has not elapsed, the action that fails it when the client closes. */
+    private final Set<Runnable> onClose = ConcurrentHashMap.newKeySet();
 
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(daemons("kv-client-timer"));
@@ -143,18 +143,19 @@ final class Calls implements AutoCloseable {
     /** Returns a future that completes after a delay, or fails if the client is closed first. */
     CompletableFuture<Void> pause(long millis) {
         CompletableFuture<Void> pause = new CompletableFuture<>();
-        pauses.add(pause);
+        Runnable abort = () -> pause.completeExceptionally(closedException());
+        onClose.add(abort);
         Runnable elapse =
                 () -> {
-                    pauses.remove(pause);
+                    onClose.remove(abort);
                     pause.complete(null);
                 };
         try {
             // If the workers reject the task, close() is running and fails the pause.
             timer.schedule(() -> workers.execute(elapse), millis, TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {
-            pauses.remove(pause);
-            pause.completeExceptionally(closedException());
+            onClose.remove(abort);
+            abort.run();
         }
         return pause;
     }
@@ -168,7 +169,7 @@ final class Calls implements AutoCloseable {
         closed = true;
         timer.shutdownNow();
         workers.shutdown();
-        pauses.forEach(pause -> pause.completeExceptionally(closedException()));
+        onClose.forEach(Runnable::run);
         routes.close();
     }
 }

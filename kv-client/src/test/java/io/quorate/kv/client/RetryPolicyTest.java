@@ -34,8 +34,9 @@ class RetryPolicyTest {
     /** Longer than the first delays of every default. */
     private static final Duration DELAY = Duration.ofMillis(250);
 
-    private static final KvFailure NO_LEADER =
-            KvFailure.answer(KvErrorCode.NOT_LEADER, "no leader", false);
+    private static KvFailure noLeader() {
+        return KvFailure.answer(KvErrorCode.NOT_LEADER, "no leader", false);
+    }
 
     private static KvClientConfig config(ScriptedNode node, Operation operation) {
         Backoff backoff = Backoff.fixed(DELAY).withAttemptsMax(ATTEMPTS);
@@ -64,7 +65,7 @@ class RetryPolicyTest {
     void governsCalls() {
         try (ScriptedNode node = new ScriptedNode("policy:1", sink -> {});
                 KvClient client = KvClient.create(config(node, Operation.CALL))) {
-            node.refusal = NO_LEADER;
+            node.refusal = noLeader();
             assertBacksOffAndFails(
                     KvClientException.class, () -> client.now().readVersion(ReadMode.LINEARIZABLE));
             assertThat(node.versions).hasValue(ATTEMPTS);
@@ -74,7 +75,7 @@ class RetryPolicyTest {
     @Test
     void governsAdministrativeCalls() {
         try (ScriptedNode node = new ScriptedNode("policy:2", sink -> {})) {
-            node.refusal = NO_LEADER;
+            node.refusal = noLeader();
             withAdmin(
                     node,
                     admin ->
@@ -103,7 +104,7 @@ class RetryPolicyTest {
     void governsScans() {
         ScriptedNode.Scans refusing =
                 (request, sink) -> {
-                    sink.fail(NO_LEADER);
+                    sink.fail(noLeader());
                     return KvStream.NOTHING;
                 };
         try (ScriptedNode node = ScriptedNode.scanned("policy:4", refusing);
@@ -119,7 +120,7 @@ class RetryPolicyTest {
 
     @Test
     void governsWatches() {
-        try (ScriptedNode node = new ScriptedNode("policy:5", sink -> sink.fail(NO_LEADER));
+        try (ScriptedNode node = new ScriptedNode("policy:5", sink -> sink.fail(noLeader()));
                 KvClient client = KvClient.create(config(node, Operation.WATCH));
                 KvWatch watch = client.watch("default", Bytes.EMPTY, 1)) {
             assertBacksOffAndFails(KvClientException.class, watch::next);
@@ -147,7 +148,7 @@ class RetryPolicyTest {
     @Test
     void interruptStopsTheRetriesOfAnAdministrativeCall() {
         try (ScriptedNode node = new ScriptedNode("policy:7", sink -> {})) {
-            node.refusal = NO_LEADER;
+            node.refusal = noLeader();
             withAdmin(
                     node,
                     admin -> {
