@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import io.grpc.Context;
 import io.grpc.Contexts;
 import io.grpc.Metadata;
+import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
@@ -33,7 +34,10 @@ final class CallContext implements ServerInterceptor {
 
     private volatile boolean closing;
 
-    /** Refuses later calls. gRPC itself accepts them until the client has seen its GOAWAY. */
+    /**
+     * Refuses later calls. gRPC itself accepts them until the client has seen its GOAWAY.
+     * Bidirectional streams are exempt: {@link GrpcApi#endStreams} ends them gracefully.
+     */
     void refuseNewCalls() {
         closing = true;
     }
@@ -41,7 +45,7 @@ final class CallContext implements ServerInterceptor {
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-        if (closing) {
+        if (closing && call.getMethodDescriptor().getType() != MethodType.BIDI_STREAMING) {
             return refuse(
                     call,
                     ErrorDetails.status(
