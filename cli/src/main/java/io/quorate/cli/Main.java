@@ -9,7 +9,6 @@ import io.quorate.cli.command.Subcommands;
 import io.quorate.cli.command.TypedName;
 import io.quorate.cli.command.UsageException;
 import io.quorate.cli.kv.KvCommandGroup;
-import io.quorate.cli.kv.PlainCall;
 import io.quorate.cli.kv.TypedKeys;
 import io.quorate.server.log.Logging;
 import io.quorate.server.node.Version;
@@ -19,7 +18,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.ServiceLoader;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -79,15 +77,14 @@ public final class Main implements Runnable, Subcommands.Group {
         // needs.
         System.setProperty("picocli.disable.closures", "true");
         System.setProperty("picocli.converters.excludes", "java[.].*");
-        if (BriefProcess.isWanted()) {
-            BriefProcess.begin(PlainCall.of(args).isEmpty());
-        }
-        if (Rehearsal.isWanted()) {
-            System.exit(Rehearsal.run());
-        }
-        if (!BriefProcess.isWanted()) {
+        if (ClientPreload.isClientCommand(args)) {
+            ClientPreload.start();
+        } else {
             HostLookups.keepNone();
             Logging.bridge();
+        }
+        if (ClassArchiveTraining.isRequested()) {
+            System.exit(new ClassArchiveTraining().run());
         }
         StandardOutput out = StandardOutput.open();
         PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
@@ -116,10 +113,7 @@ public final class Main implements Runnable, Subcommands.Group {
 
     /** Runs the command, and returns its exit code. */
     public static int run(PrintWriter out, PrintWriter err, String... args) {
-        Optional<PlainCall> plain = PlainCall.of(args);
-        if (plain.isPresent()) {
-            return plain.get().run(out, err);
-        }
+
         CommandLine one = new CommandLine(new Main());
         if (Subcommands.addNamed(one, List.of(args))) {
             one.setCommandName(TypedName.get());

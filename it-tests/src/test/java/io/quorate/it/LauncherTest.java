@@ -19,14 +19,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the script of the command makes of its environment, with a Java that only tells it. */
+/** Runs the launcher script with a fake {@code java} that prints its arguments or environment. */
 @Timeout(60)
 class LauncherTest {
 
     @TempDir Path directory;
 
     /**
-     * @param charmap the encoding of the user's locale, as the system tells it
+     * @param charmap the encoding of the user's locale, as {@code locale charmap} prints it
      */
     private String localeOfJava(String charmap) throws IOException, InterruptedException {
         program("locale", "[ -z \"${LC_ALL:-}\" ] && echo '" + charmap + "' || echo UTF-8");
@@ -45,9 +45,9 @@ class LauncherTest {
         builder.environment().merge("PATH", directory.toString(), (path, own) -> own + ":" + path);
         builder.environment().putAll(environment);
         Process process = builder.start();
-        String said = new String(process.getInputStream().readAllBytes(), UTF_8);
-        assertThat(process.waitFor()).as(said).isZero();
-        return said.strip();
+        String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
+        return output.strip();
     }
 
     private void program(String name, String commands) throws IOException {
@@ -67,7 +67,7 @@ class LauncherTest {
         assertThat(localeOfJava("")).isEqualTo("en_US.UTF-8");
     }
 
-    /** The shells of this machine that may stand behind /bin/sh. */
+    /** The shells of this machine that may serve as /bin/sh. */
     static Stream<String> shells() {
         return Stream.of("sh", "dash", "busybox sh", "bash --posix", "mksh")
                 .filter(shell -> isInstalled(shell.split(" ", -1)[0]));
@@ -113,10 +113,23 @@ class LauncherTest {
                                         "-Da=* -Db=2")))
                 .contains("<-Dquorate.command=./link>")
                 .endsWith(
-                        "<-Da=*><-Db=2><-Xbootclasspath/a:%s/protobuf-java-1.jar>".formatted(lib)
+                        "<-Da=*><-Db=2>"
                                 + "<-cp><%s:my plugin.jar:%s:%s/*>"
                                         .formatted(jars, directory, directory)
                                 + "<io.quorate.cli.Main><kv><put><a  *><><-h>");
+    }
+
+    @Test
+    void theClassArchiveIsUsedWithBytecodeVerification() throws IOException, InterruptedException {
+        program("java", "printf '<%s>' \"$@\"");
+        Path archive = Files.writeString(directory.resolve("classes.jsa"), "classes");
+        String quorate = Quorate.root().resolve("distribution/src/bin/quorate").toString();
+        assertThat(
+                        run(
+                                List.of(quorate, "kv", "get", "a"),
+                                Map.of("QUORATE_CLASSES", archive.toString())))
+                .contains("<-XX:SharedArchiveFile=" + archive + ">")
+                .doesNotContain("BytecodeVerification", "-Xverify", "-Xbootclasspath");
     }
 
     @Test

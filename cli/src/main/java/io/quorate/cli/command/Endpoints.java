@@ -124,18 +124,6 @@ public final class Endpoints {
         this.opened = opened;
     }
 
-    /**
-     * As if only {@code --endpoints} and {@code --dir} were parsed; null for one that is absent.
-     */
-    public static Endpoints given(@Nullable String endpoints, @Nullable String directory) {
-        Endpoints given = new Endpoints();
-        if (endpoints != null) {
-            given.endpoints.add(endpoints);
-        }
-        given.directory = directory == null ? null : Path.of(directory);
-        return given;
-    }
-
     /** The options of a line of a shell that was opened with these. */
     public Endpoints ofLine() {
         return new Endpoints(this);

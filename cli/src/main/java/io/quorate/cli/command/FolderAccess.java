@@ -1,15 +1,17 @@
 package io.quorate.cli.command;
 
 import io.quorate.api.NodeId;
-import io.quorate.cli.local.ClientNote;
 import io.quorate.cli.local.ClusterFolder;
 import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.KvTls;
 import io.quorate.kv.protocol.KvToken;
+import io.quorate.server.config.Config;
+import io.quorate.server.config.ConfigReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Reaches a cluster by its folder: endpoints, trust and token. */
@@ -18,15 +20,19 @@ final class FolderAccess {
     private static final String ADMINISTRATOR = "root";
 
     private final ClusterFolder folder;
-    private final ClientNote note;
+    private final Config config;
 
     private FolderAccess(ClusterFolder folder) {
         this.folder = folder;
-        try {
-            this.note = ClientNote.of(folder);
-        } catch (IllegalArgumentException e) {
-            throw new UsageException(CommandRunner.message(e));
+        this.config = new ConfigReader().read(folder.config(), Map.of(), List.of());
+        // A client needs only the members; other mistakes matter to nodes alone.
+        if (config.members().isEmpty() && !config.mistakes().isEmpty()) {
+            throw new UsageException(config.mistakes().get(0).toString());
         }
+    }
+
+    private String value(String key) {
+        return config.values().getOrDefault(key, "");
     }
 
     /**
@@ -81,7 +87,7 @@ final class FolderAccess {
     }
 
     String cluster() {
-        return note.cluster();
+        return value("cluster.name");
     }
 
     Path path() {
@@ -90,7 +96,10 @@ final class FolderAccess {
 
     /** Where its nodes serve clients over a protocol. */
     List<String> endpoints(String protocol) {
-        return note.endpoints().getOrDefault(protocol, List.of());
+        return config.members().stream()
+                .map(member -> member.clientAddress(protocol))
+                .filter(address -> !address.isEmpty())
+                .toList();
     }
 
     /**
@@ -109,9 +118,13 @@ final class FolderAccess {
 
     /** The trusted authorities, if its nodes serve clients over TLS. */
     Optional<KvTls> tls() {
-        return note.tls()
-                ? Optional.of(new KvTls(Optional.empty(), Optional.empty(), note.trust()))
-                : Optional.empty();
+        Optional<Path> trust =
+                Optional.of(value("server.tls_trust"))
+                        .filter(file -> !file.isEmpty())
+                        .map(Path::of);
+        return value("server.tls_certificate").isEmpty()
+                ? Optional.empty()
+                : Optional.of(new KvTls(Optional.empty(), Optional.empty(), trust));
     }
 
     /** The token of its admin, if one was made. */

@@ -47,13 +47,6 @@ final class GetCommand implements Callable<Integer> {
 
     @Mixin private SnapshotVersion version = new SnapshotVersion();
 
-    GetCommand() {}
-
-    GetCommand(KvCommandGroup kv, List<String> keys) {
-        this.kv = kv;
-        this.keys = keys;
-    }
-
     @Override
     public Integer call() {
         if (prefix && keys.size() > 1) {

@@ -16,7 +16,6 @@ import io.quorate.server.json.Json;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.util.HexFormat;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
@@ -52,11 +51,7 @@ import picocli.CommandLine.Spec;
         })
 public final class KvCommandGroup implements Runnable, Subcommands.Group {
 
-    /** Set by picocli. A {@link PlainCall} has {@link #out} and {@link #err} instead. */
-    @Spec private @Nullable CommandSpec spec;
-
-    private @Nullable PrintWriter out;
-    private @Nullable PrintWriter err;
+    @Spec private CommandSpec spec = CommandSpec.create();
 
     @Mixin private Endpoints endpoints = new Endpoints();
 
@@ -86,15 +81,6 @@ public final class KvCommandGroup implements Runnable, Subcommands.Group {
 
     KvCommandGroup() {
         this.shell = null;
-    }
-
-    /** For a call without picocli. */
-    KvCommandGroup(Endpoints endpoints, boolean json, PrintWriter out, PrintWriter err) {
-        this();
-        this.endpoints = endpoints;
-        this.json = json;
-        this.out = out;
-        this.err = err;
     }
 
     /**
@@ -144,7 +130,7 @@ public final class KvCommandGroup implements Runnable, Subcommands.Group {
 
     /** Whether the column family was named, and is not just the default. */
     boolean isFamilyGiven() {
-        ParseResult parsed = spec().commandLine().getParseResult();
+        ParseResult parsed = spec.commandLine().getParseResult();
         while (parsed != null && !parsed.hasMatchedOption("--cf")) {
             parsed = parsed.subcommand();
         }
@@ -182,11 +168,7 @@ public final class KvCommandGroup implements Runnable, Subcommands.Group {
 
     @Override
     public void run() {
-        throw CommandRunner.noCommandNamed(spec());
-    }
-
-    private CommandSpec spec() {
-        return Objects.requireNonNull(spec);
+        throw CommandRunner.noCommandNamed(spec);
     }
 
     /** The transaction that a shell has open. */
@@ -247,11 +229,11 @@ public final class KvCommandGroup implements Runnable, Subcommands.Group {
     }
 
     PrintWriter out() {
-        return out != null ? out : spec().commandLine().getOut();
+        return spec.commandLine().getOut();
     }
 
     PrintWriter err() {
-        return err != null ? err : spec().commandLine().getErr();
+        return spec.commandLine().getErr();
     }
 
     void print(Object line) {

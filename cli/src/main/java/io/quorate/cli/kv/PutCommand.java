@@ -57,14 +57,6 @@ final class PutCommand implements Callable<Integer> {
                     "Deletes the key after this time, such as 500ms, 30s, 5m, 2h or 7d, unless it is written again. A number alone is seconds.")
     private @Nullable String ttl;
 
-    PutCommand() {}
-
-    PutCommand(KvCommandGroup kv, String key, String value) {
-        this.kv = kv;
-        this.key = key;
-        this.value = value;
-    }
-
     @Override
     public Integer call() throws IOException {
         if (ttl == null) {

@@ -29,7 +29,6 @@ import java.util.stream.Stream;
  * log/node-N.log   their output
  * run/node-N.pid   the numbers of their processes
  * run/warnings     the warnings about the config that the last start has told
- * run/clients      what clients need of the config
  * </pre>
  */
 public final class ClusterFolder {
@@ -101,10 +100,6 @@ public final class ClusterFolder {
 
     private PidFile pidFile(NodeId node) {
         return new PidFile(run().resolve("node-" + node + ".pid"), config(), log(node), node);
-    }
-
-    Path clientNote() {
-        return run().resolve("clients");
     }
 
     private Path run() {

@@ -8,7 +8,6 @@ import io.quorate.cli.local.ClusterFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -86,19 +85,14 @@ class AskedClusterTest {
     @Test
     void changeOfTheConfigIsSeen() throws IOException {
         Path config = here.resolve("quorate.toml");
-        Files.createDirectory(here.resolve("run"));
+
         found(List.of(), null, Map.of());
-        assertThat(here.resolve("run/clients")).exists();
+
         Files.writeString(config, Files.readString(config).replace("21001", "21005"));
-        // As if it were written a while later.
-        Files.setLastModifiedTime(config, FileTime.fromMillis(1));
+
         assertThat(found(List.of(), null, Map.of()))
                 .containsExactly("localhost:21000", "localhost:21005", "localhost:21002");
-        Path moved = Files.move(here, directory.resolve("moved"));
-        Files.writeString(
-                moved.resolve("run/clients"),
-                Files.readString(moved.resolve("run/clients")).replace("21005", "9"));
-        here = moved;
+        here = Files.move(here, directory.resolve("moved"));
         assertThat(found(List.of(), null, Map.of())).contains("localhost:21005");
     }
 }

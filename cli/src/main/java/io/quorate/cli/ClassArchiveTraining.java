@@ -1,0 +1,88 @@
+package io.quorate.cli;
+
+import io.quorate.cli.command.ExitCode;
+import io.quorate.cli.command.StandardOutput;
+import io.quorate.cli.local.ClusterFolder;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.time.Duration;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The training run of {@code quorate-prepare}. It starts a cluster in this process and runs the
+ * common commands against it, while the JVM records the loaded classes for the class archive.
+ */
+final class ClassArchiveTraining {
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
+    private static final List<String> COMMANDS =
+            List.of(
+                    "kv put key value",
+                    "kv get key",
+                    "kv put key value --timeout 10",
+                    "kv get key other --json",
+                    "kv get --prefix k",
+                    "kv list",
+                    "kv export",
+                    "kv delete key",
+                    "status",
+                    "status --json",
+                    "cluster status",
+                    "cluster members");
+
+    private final StringWriter output = new StringWriter();
+    private final PrintWriter out = new PrintWriter(output, true);
+
+    /** Whether this process was started for the training run instead of a command. */
+    static boolean isRequested() {
+        return Boolean.getBoolean("quorate.training");
+    }
+
+    /** Returns the exit code: 0 if all commands worked. */
+    int run() {
+        Thread cluster = new Thread(() -> Main.run(out, out, "demo", "--ops", "0"), "cluster");
+        cluster.start();
+        try {
+            String endpoints = awaitEndpoints();
+            trainDefaultFolder();
+            int worst = ExitCode.DONE;
+            for (String command : COMMANDS) {
+                String line = command + " --endpoints " + endpoints;
+                worst = Math.max(worst, Main.run(out, out, line.split(" ", -1)));
+            }
+            // One command reads a missing key.
+            return worst > ExitCode.FAILED ? worst : ExitCode.DONE;
+        } catch (InterruptedException e) {
+            out.println(e);
+            return ExitCode.FAILED;
+        } finally {
+            cluster.interrupt();
+            System.err.println(output);
+        }
+    }
+
+    /**
+     * Finds a cluster in the working directory, as commands without options do. Nothing listens on
+     * its ports, so this also covers the report of a failure.
+     */
+    private void trainDefaultFolder() {
+        String folder = ClusterFolder.AT_HAND.toString();
+        Main.run(out, out, "init", folder, "--client-port=0", "--peer-port=0", "--http-port=0");
+        StandardOutput.open().println("standard output");
+        Main.runTyped(StandardOutput.open(), out, "kv", "get", "key", "--timeout", "1");
+    }
+
+    private String awaitEndpoints() throws InterruptedException {
+        Pattern named = Pattern.compile("--endpoints (\\S+)");
+        long begin = System.nanoTime();
+        while (System.nanoTime() - begin < START_TIMEOUT.toNanos()) {
+            Matcher told = named.matcher(output.toString());
+            if (told.find()) {
+                return told.group(1);
+            }
+            Thread.sleep(20);
+        }
+        throw new IllegalStateException("no cluster has started");
+    }
+}

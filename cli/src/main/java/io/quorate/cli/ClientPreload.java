@@ -1,0 +1,34 @@
+package io.quorate.cli;
+
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import io.quorate.kv.protocol.KvProtocol;
+import java.util.Set;
+
+/**
+ * Shortens the start of commands that are clients of a cluster. Initializing the classes of the
+ * client protocol takes about as long as parsing the arguments and reading the config, so a second
+ * thread does it at the same time. No command depends on that thread.
+ */
+final class ClientPreload {
+    private static final Set<String> CLIENT_COMMANDS = Set.of("kv", "status", "cluster");
+
+    private ClientPreload() {}
+
+    static boolean isClientCommand(String... args) {
+        return args.length > 0 && CLIENT_COMMANDS.contains(args[0]);
+    }
+
+    static void start() {
+        new ThreadFactoryBuilder()
+                .setDaemon(true)
+                .setNameFormat("preload")
+                .build()
+                .newThread(ClientPreload::load)
+                .start();
+    }
+
+    private static void load() {
+        // A connection opens no socket until its first call.
+        KvProtocol.named(KvProtocol.DEFAULT).connect("localhost:1").close();
+    }
+}
