@@ -1,5 +1,6 @@
 package io.quorate.cli;
 
+import io.quorate.cli.command.DaemonThreads;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class BoundedClose {
 
     private final Runnable close;
-    private final Duration patience;
+    private final Duration timeout;
     private final Consumer<Throwable> onFailure;
     private @Nullable CompletableFuture<Boolean> ended;
 
@@ -18,9 +19,9 @@ final class BoundedClose {
      * @param onFailure receives the exception of {@code close}, or a {@link
      *     java.util.concurrent.TimeoutException}
      */
-    BoundedClose(Runnable close, Duration patience, Consumer<Throwable> onFailure) {
+    BoundedClose(Runnable close, Duration timeout, Consumer<Throwable> onFailure) {
         this.close = close;
-        this.patience = patience;
+        this.timeout = timeout;
         this.onFailure = onFailure;
     }
 
@@ -32,8 +33,8 @@ final class BoundedClose {
     private synchronized CompletableFuture<Boolean> begun() {
         if (ended == null) {
             ended =
-                    CompletableFuture.runAsync(close, BoundedClose::runApart)
-                            .orTimeout(patience.toMillis(), TimeUnit.MILLISECONDS)
+                    CompletableFuture.runAsync(close, DaemonThreads.named("close"))
+                            .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
                             .handle(
                                     (done, failure) -> {
                                         if (failure != null) {
@@ -43,11 +44,5 @@ final class BoundedClose {
                                     });
         }
         return ended;
-    }
-
-    private static void runApart(Runnable task) {
-        Thread thread = new Thread(task, "close");
-        thread.setDaemon(true);
-        thread.start();
     }
 }

@@ -3,11 +3,11 @@ package io.quorate.cli;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.StandardOutput;
 import io.quorate.cli.local.ClusterFolder;
+import io.quorate.cli.local.Deadline;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
 import java.util.List;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -67,22 +67,17 @@ final class ClassArchiveTraining {
      * its ports, so this also covers the report of a failure.
      */
     private void trainDefaultFolder() {
-        String folder = ClusterFolder.AT_HAND.toString();
+        String folder = ClusterFolder.DEFAULT_PATH.toString();
         Main.run(out, out, "init", folder, "--client-port=0", "--peer-port=0", "--http-port=0");
         StandardOutput.open().println("standard output");
         Main.runTyped(StandardOutput.open(), out, "kv", "get", "key", "--timeout", "1");
     }
 
     private String awaitEndpoints() throws InterruptedException {
-        Pattern named = Pattern.compile("--endpoints (\\S+)");
-        long begin = System.nanoTime();
-        while (System.nanoTime() - begin < START_TIMEOUT.toNanos()) {
-            Matcher told = named.matcher(output.toString());
-            if (told.find()) {
-                return told.group(1);
-            }
-            Thread.sleep(20);
-        }
-        throw new IllegalStateException("no cluster has started");
+        Pattern endpoints = Pattern.compile("--endpoints (\\S+)");
+        return Deadline.after(START_TIMEOUT)
+                .poll(20, () -> endpoints.matcher(output.toString()).results().findFirst())
+                .orElseThrow(() -> new IllegalStateException("no cluster has started"))
+                .group(1);
     }
 }

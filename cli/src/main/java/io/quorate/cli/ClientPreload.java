@@ -1,6 +1,6 @@
 package io.quorate.cli;
 
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import io.quorate.cli.command.DaemonThreads;
 import io.quorate.kv.protocol.KvProtocol;
 import java.util.Set;
 
@@ -19,12 +19,7 @@ final class ClientPreload {
     }
 
     static void start() {
-        new ThreadFactoryBuilder()
-                .setDaemon(true)
-                .setNameFormat("preload")
-                .build()
-                .newThread(ClientPreload::load)
-                .start();
+        DaemonThreads.named("preload").execute(ClientPreload::load);
     }
 
     private static void load() {

@@ -1,32 +1,25 @@
 package io.quorate.cli;
 
+import io.quorate.cli.command.BaseCommand;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.manual.FishCompletion;
-import java.io.PrintWriter;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code quorate completion}. */
 @Command(
         name = "completion",
         description = "Prints a script by which a shell completes commands and options (Tab).",
-        mixinStandardHelpOptions = true,
-        footerHeading = "%nExamples:%n",
         footer = {
             // In bash 3.2, which Macs have, 'source' reads nothing from a pipe.
             "  eval \"$(quorate completion bash)\"     # in ~/.bashrc",
             "  source <(quorate completion zsh)      # in ~/.zshrc",
             "  quorate completion fish | source      # in ~/.config/fish/config.fish"
         })
-final class CompletionCommand implements Callable<Integer> {
-
-    @Spec private CommandSpec spec = CommandSpec.create();
+final class CompletionCommand extends BaseCommand {
 
     @Parameters(paramLabel = "SHELL", description = "One of: ${COMPLETION-CANDIDATES}.")
     private Shell shell = Shell.BASH;
@@ -44,15 +37,14 @@ final class CompletionCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        PrintWriter out = spec.commandLine().getOut();
-        CommandLine all = Main.withAll(out, spec.commandLine().getErr());
+        CommandLine all = Main.withAll(out(), err());
         all.setCommandName("quorate");
-        out.print(
-                switch (shell) {
-                    // The script also works in zsh.
-                    case BASH, ZSH -> AutoComplete.bash("quorate", all);
-                    case FISH -> FishCompletion.of(all);
-                });
+        out().print(
+                        switch (shell) {
+                            // The script also works in zsh.
+                            case BASH, ZSH -> AutoComplete.bash("quorate", all);
+                            case FISH -> FishCompletion.of(all);
+                        });
         return ExitCode.DONE;
     }
 }

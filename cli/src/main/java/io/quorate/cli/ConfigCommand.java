@@ -2,6 +2,7 @@ package io.quorate.cli;
 
 import io.quorate.api.NodeId;
 import io.quorate.api.Setting;
+import io.quorate.cli.command.BaseCommand;
 import io.quorate.cli.command.ConfigFiles;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.UsageException;
@@ -16,14 +17,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code quorate config}. */
 @Command(
@@ -33,20 +33,16 @@ import picocli.CommandLine.Spec;
             "The TOML file sets a key. The environment variable that 'config keys --json'"
                     + " names overrides the file, and --set overrides both."
         },
-        mixinStandardHelpOptions = true,
-        footerHeading = "%nExamples:%n",
         footer = {
             "  quorate config keys",
             "  quorate config keys log",
             "  quorate config check quorate.toml",
             "  quorate config reference > configuration.md"
         })
-final class ConfigCommand implements Runnable {
-
-    @Spec private CommandSpec spec = CommandSpec.create();
+final class ConfigCommand extends BaseCommand {
 
     @Override
-    public void run() {
+    public Integer call() {
         throw new UsageException(
                 "use 'quorate config check FILE', 'quorate config keys' or 'quorate config"
                         + " reference'");
@@ -54,12 +50,11 @@ final class ConfigCommand implements Runnable {
 
     @Command(
             name = "check",
+            mixinStandardHelpOptions = true,
             description = {
                 "Reads a config as a node would, and prints every mistake.",
                 "With --node it also reads the certificates, keys, tokens and users of that member."
             },
-            mixinStandardHelpOptions = true,
-            footerHeading = "%nExample:%n",
             footer = {
                 "  quorate config check quorate.toml --set consensus.engine=mock",
                 "  quorate config check quorate.toml --node 1",
@@ -79,7 +74,6 @@ final class ConfigCommand implements Runnable {
                                             + " form of another program.")
                     boolean convert,
             @Option(names = "--json", description = "Prints one JSON object.") boolean json) {
-        PrintWriter out = spec.commandLine().getOut();
         options.file(file);
         Path read =
                 options.file()
@@ -92,18 +86,17 @@ final class ConfigCommand implements Runnable {
             nodes.forEach(node -> ConfigFiles.nodeConfig(config, node));
         }
         if (convert && mistakes.isEmpty()) {
-            PrintWriter err = spec.commandLine().getErr();
-            config.warnings().forEach(warning -> err.println("warning: " + warning));
-            out.print(new ConvertedConfig(config, read));
+            ConfigFiles.printWarnings(config.warnings(), err());
+            out().print(new ConvertedConfig(config, read));
             return ExitCode.DONE;
         }
         if (json) {
-            out.println(asJson(config, mistakes));
+            out().println(asJson(config, mistakes));
         } else {
-            mistakes.forEach(mistake -> out.println("mistake: " + mistake));
-            config.warnings().forEach(warning -> out.println("warning: " + warning));
+            mistakes.forEach(mistake -> out().println("mistake: " + mistake));
+            ConfigFiles.printWarnings(config.warnings(), out());
             if (mistakes.isEmpty()) {
-                out.println("the config has no mistakes");
+                out().println("the config has no mistakes");
             }
         }
         return mistakes.isEmpty() ? ExitCode.DONE : ExitCode.USAGE;
@@ -111,9 +104,8 @@ final class ConfigCommand implements Runnable {
 
     @Command(
             name = "keys",
-            description = "Lists every key with its type, default and meaning.",
             mixinStandardHelpOptions = true,
-            footerHeading = "%nExamples:%n",
+            description = "Lists every key with its type, default and meaning.",
             footer = {"  quorate config keys", "  quorate config keys log --json"})
     int keys(
             @Parameters(
@@ -123,37 +115,29 @@ final class ConfigCommand implements Runnable {
                             description = "Only the keys that start with this prefix.")
                     String prefix,
             @Option(names = "--json", description = "Prints one JSON object.") boolean json) {
-        PrintWriter out = spec.commandLine().getOut();
-        List<Json> keys = new ArrayList<>();
-        new ConfigReader()
-                .settings()
-                .forEach(
-                        (key, setting) -> {
-                            if (key.startsWith(prefix)) {
-                                keys.add(asJson(key, setting));
-                                if (!json) {
-                                    print(out, key, setting);
-                                }
-                            }
-                        });
+        Map<String, Setting> settings = new TreeMap<>(new ConfigReader().settings());
+        settings.keySet().removeIf(key -> !key.startsWith(prefix));
         if (json) {
-            out.println(new Json().put("keys", keys));
+            List<Json> keys = new ArrayList<>();
+            settings.forEach((key, setting) -> keys.add(asJson(key, setting)));
+            out().println(new Json().put("keys", keys));
+        } else {
+            settings.forEach((key, setting) -> print(out(), key, setting));
         }
-        return keys.isEmpty() ? ExitCode.FAILED : ExitCode.DONE;
+        return settings.isEmpty() ? ExitCode.FAILED : ExitCode.DONE;
     }
 
     @Command(
             name = "reference",
+            mixinStandardHelpOptions = true,
             description = {
                 "Prints a page, in Markdown, with every key of a config.",
                 "It includes the settings of all engines, transports, storages and stores on"
                         + " the class path and in QUORATE_PLUGINS."
             },
-            mixinStandardHelpOptions = true,
-            footerHeading = "%nExample:%n",
             footer = "  quorate config reference > configuration.md")
     int reference() {
-        spec.commandLine().getOut().print(new ConfigReference().markdown());
+        out().print(new ConfigReference().markdown());
         return ExitCode.DONE;
     }
 
@@ -187,7 +171,7 @@ final class ConfigCommand implements Runnable {
         config.values().forEach(values::put);
         return new Json()
                 .put("mistakes", mistakes)
-                .put("warnings", config.warnings().stream().collect(Collectors.toList()))
+                .put("warnings", List.copyOf(config.warnings()))
                 .put("values", values);
     }
 }

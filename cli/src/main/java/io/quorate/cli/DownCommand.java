@@ -3,28 +3,24 @@ package io.quorate.cli;
 import io.quorate.api.NodeId;
 import io.quorate.cli.command.CommandRunner;
 import io.quorate.cli.command.ExitCode;
+import io.quorate.cli.command.JsonCommand;
 import io.quorate.cli.command.OptionValues;
 import io.quorate.cli.command.Table;
 import io.quorate.cli.command.UsageException;
 import io.quorate.cli.local.ClusterFolder;
-import io.quorate.kv.client.KvClient;
-import io.quorate.kv.client.KvClientConfig;
+import io.quorate.cli.local.Deadline;
 import io.quorate.server.json.Json;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.Writer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code quorate down}. */
 @Command(
@@ -33,21 +29,17 @@ import picocli.CommandLine.Spec;
             "Stops the background processes of a cluster, the leader last.",
             "Exit code 0 if all have stopped; 1 if one had to be killed, unless you asked for that."
         },
-        mixinStandardHelpOptions = true,
-        footerHeading = "%nExamples:%n",
         footer = {
             "  quorate down",
             "  quorate down --dir my-cluster --node 2",
             "  quorate down --node leader --kill",
             "  quorate down --wait 60 --json"
         })
-final class DownCommand implements Callable<Integer> {
+final class DownCommand extends JsonCommand {
 
     private static final String LEADER = "leader";
     private static final Duration ELECTION = Duration.ofSeconds(5);
     private static final long PAUSE_MILLIS = 100;
-
-    @Spec private CommandSpec spec = CommandSpec.create();
 
     @Mixin private FolderOption option = new FolderOption();
 
@@ -70,54 +62,38 @@ final class DownCommand implements Callable<Integer> {
             description = "Kills them at once, as a crash would, to see what the others do.")
     private boolean kill;
 
-    @Option(names = "--json", description = "Prints one JSON object.")
-    private boolean json;
-
     @Override
     public Integer call() throws IOException, InterruptedException {
         ClusterFolder folder = option.folder();
-        if (!folder.isMade()) {
+        if (!folder.hasConfig()) {
             throw new UsageException("there is no cluster in " + folder.path());
         }
-        Duration patience = patience();
-        TreeMap<NodeId, KvClientConfig> endpoints = endpoints(folder);
-        return folder.exclusively(() -> down(folder, endpoints, patience));
+        Duration timeout = OptionValues.seconds("--wait", seconds);
+        Optional<LocalCluster> cluster = read(folder);
+        return folder.exclusively(() -> down(folder, cluster, timeout));
     }
 
-    /** Only the search for the leader needs the config, so its mistakes prevent nothing else. */
-    private TreeMap<NodeId, KvClientConfig> endpoints(ClusterFolder folder) {
+    /** Empty if the config has mistakes. That is an error only if the leader must be found. */
+    private Optional<LocalCluster> read(ClusterFolder folder) {
         try {
-            // Warnings are for the start of a cluster.
-            return FolderOption.asked(
-                    FolderOption.config(folder, new PrintWriter(Writer.nullWriter())));
+            return Optional.of(LocalCluster.read(folder));
         } catch (UsageException e) {
             if (only.equals(LEADER)) {
                 throw e;
             }
-            spec.commandLine().getErr().println("warning: " + e.getMessage());
-            return new TreeMap<>();
+            err().println("warning: " + e.getMessage());
+            return Optional.empty();
         }
     }
 
-    private Duration patience() {
-        try {
-            return OptionValues.seconds("--wait", seconds);
-        } catch (IllegalArgumentException e) {
-            throw new UsageException(CommandRunner.message(e));
-        }
-    }
-
-    private int down(
-            ClusterFolder folder, TreeMap<NodeId, KvClientConfig> endpoints, Duration patience)
+    private int down(ClusterFolder folder, Optional<LocalCluster> cluster, Duration timeout)
             throws IOException, InterruptedException {
         TreeMap<NodeId, ProcessHandle> running = new TreeMap<>();
         List<String> problems = new ArrayList<>();
-        for (NodeId node : chosen(folder, endpoints)) {
+        for (NodeId node : chosen(folder, cluster)) {
             try {
-                Optional<ProcessHandle> process = folder.process(node);
-                if (process.isPresent()) {
-                    running.put(node, process.get());
-                } else {
+                folder.process(node).ifPresent(process -> running.put(node, process));
+                if (!running.containsKey(node)) {
                     folder.forget(node);
                 }
             } catch (IOException e) {
@@ -126,99 +102,74 @@ final class DownCommand implements Callable<Integer> {
         }
         Table table = new Table("node", "process", "");
         List<Json> rows = new ArrayList<>();
-        boolean stuck = false;
-        for (NodeId node : leaderLast(endpoints, running)) {
-            ProcessHandle process = running.get(node);
-            if (process != null) {
-                boolean ended = end(folder, node, process, patience);
-                stuck |= !ended;
-                String how =
-                        ended
-                                ? (kill ? "killed" : "stopped")
-                                : "killed: it had not ended in " + patience.toSeconds() + " s";
-                table.row(node, process.pid(), how);
-                rows.add(
-                        new Json()
-                                .put("node", node.value())
-                                .put("process", process.pid())
-                                .put("killed", kill || !ended));
-            }
+        boolean anyTimedOut = false;
+        for (NodeId node : leaderLast(cluster, running.keySet())) {
+            ProcessHandle process = Objects.requireNonNull(running.get(node));
+            boolean timedOut = !stop(folder, node, process, timeout);
+            anyTimedOut |= timedOut;
+            String late = "killed: it had not exited in " + timeout.toSeconds() + " s";
+            table.row(node, process.pid(), timedOut ? late : kill ? "killed" : "stopped");
+            rows.add(
+                    new Json()
+                            .put("node", node.value())
+                            .put("process", process.pid())
+                            .put("killed", kill || timedOut));
         }
-        print(folder, table, rows);
-        problems.forEach(spec.commandLine().getErr()::println);
-        return stuck || !problems.isEmpty() ? ExitCode.FAILED : ExitCode.DONE;
+        Json result = new Json().put("folder", folder.path()).put("stopped", rows);
+        if (rows.isEmpty()) {
+            report(result, "no node of " + folder.path() + " is up");
+        } else {
+            report(result, () -> table.print(out()));
+        }
+        problems.forEach(err()::println);
+        return anyTimedOut || !problems.isEmpty() ? ExitCode.FAILED : ExitCode.DONE;
     }
 
-    /** Returns whether the process ended on request. */
-    private boolean end(ClusterFolder folder, NodeId node, ProcessHandle process, Duration patience)
+    /** Returns false if the process had to be killed because it did not exit in time. */
+    private boolean stop(ClusterFolder folder, NodeId node, ProcessHandle process, Duration timeout)
             throws IOException, InterruptedException {
         if (kill) {
-            folder.kill(node, process);
+            folder.kill(process);
             return true;
         }
-        return folder.stop(node, process, System.nanoTime() + patience.toNanos());
+        return folder.stop(node, process, Deadline.after(timeout));
     }
 
-    private void print(ClusterFolder folder, Table table, List<Json> rows) {
-        PrintWriter out = spec.commandLine().getOut();
-        if (json) {
-            out.println(new Json().put("folder", folder.path()).put("stopped", rows));
-        } else if (rows.isEmpty()) {
-            out.println("no node of " + folder.path() + " is up");
-        } else {
-            table.print(out);
-        }
-    }
-
-    private List<NodeId> chosen(ClusterFolder folder, TreeMap<NodeId, KvClientConfig> endpoints)
+    private List<NodeId> chosen(ClusterFolder folder, Optional<LocalCluster> cluster)
             throws IOException, InterruptedException {
         if (only.isEmpty()) {
             return folder.started();
         }
         if (only.equals(LEADER)) {
-            return List.of(leader(endpoints));
+            return List.of(awaitLeader(cluster.orElseThrow()));
         }
         NodeId node = OptionValues.node(only);
-        if (!endpoints.isEmpty() && !endpoints.containsKey(node) && !folder.wasStarted(node)) {
+        boolean isUnknown = cluster.isPresent() && !cluster.get().endpoints().containsKey(node);
+        if (isUnknown && !folder.wasStarted(node)) {
             throw new UsageException("node " + node + " is not in the config");
         }
         return List.of(node);
     }
 
-    /** Waits for the end of an election, and asks again if a node was too slow to answer. */
-    private static NodeId leader(TreeMap<NodeId, KvClientConfig> endpoints)
-            throws InterruptedException {
-        long begun = System.nanoTime();
-        while (System.nanoTime() - begun < ELECTION.toNanos()) {
-            for (Map.Entry<NodeId, KvClientConfig> entry : endpoints.entrySet()) {
-                if (leads(entry.getValue())) {
-                    return entry.getKey();
-                }
-            }
-            Thread.sleep(PAUSE_MILLIS);
-        }
-        throw new IllegalStateException("no node leads now; name the node by its number");
+    /** Polls, since an election may be in progress, or the leader may answer too slowly once. */
+    private static NodeId awaitLeader(LocalCluster cluster) throws InterruptedException {
+        Set<NodeId> nodes = cluster.endpoints().keySet();
+        return Deadline.after(ELECTION)
+                .poll(PAUSE_MILLIS, () -> nodes.stream().filter(cluster::leads).findFirst())
+                .orElseThrow(
+                        () ->
+                                new IllegalStateException(
+                                        "no node leads now; name the node by its number"));
     }
 
-    /** The nodes in an order that changes the leader as rarely as possible. */
-    private static List<NodeId> leaderLast(
-            TreeMap<NodeId, KvClientConfig> endpoints, TreeMap<NodeId, ProcessHandle> running) {
-        List<NodeId> order = new ArrayList<>();
-        List<NodeId> leaders = new ArrayList<>();
-        for (Map.Entry<NodeId, ProcessHandle> entry : running.entrySet()) {
-            KvClientConfig endpoint = endpoints.get(entry.getKey());
-            boolean last = running.size() > 1 && endpoint != null && leads(endpoint);
-            (last ? leaders : order).add(entry.getKey());
+    /** Orders the nodes so that stopping them causes no unnecessary election. */
+    private static List<NodeId> leaderLast(Optional<LocalCluster> cluster, Set<NodeId> nodes) {
+        List<NodeId> order = new ArrayList<>(nodes);
+        if (nodes.size() > 1 && cluster.isPresent()) {
+            List<NodeId> leaders = nodes.stream().filter(cluster.get()::leads).toList();
+            order.removeAll(leaders);
+            order.addAll(leaders);
         }
-        order.addAll(leaders);
         return order;
-    }
-
-    private static boolean leads(KvClientConfig endpoint) {
-        try (KvClient client = KvClient.create(endpoint)) {
-            return client.status(false).join().getLeading();
-        } catch (RuntimeException e) {
-            return false;
-        }
     }
 }

@@ -24,11 +24,8 @@ final class FrontEndPorts {
                             .type(Integer.class)
                             .paramLabel("PORT")
                             .description(
-                                    "As --client-port, for clients over "
-                                            + protocol.title()
-                                            + ", such as "
-                                            + protocol.defaultPort()
-                                            + " (default: they are not served).")
+                                    "Like --client-port, for clients over %s, such as %s (default: not served)."
+                                            .formatted(protocol.title(), protocol.defaultPort()))
                             .build();
             options.put(protocol.name(), option);
             spec.addOption(option);

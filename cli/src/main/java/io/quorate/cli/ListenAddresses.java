@@ -3,6 +3,7 @@ package io.quorate.cli;
 import io.quorate.api.HostPort;
 import io.quorate.api.Providers;
 import io.quorate.cli.command.UsageException;
+import io.quorate.cli.local.Deadline;
 import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.FrontEndAddresses;
 import io.quorate.server.config.NodeConfig;
@@ -26,7 +27,7 @@ import java.util.function.Consumer;
 final class ListenAddresses {
 
     /** Longer than Java remembers that a name is unknown. */
-    static final Duration PATIENCE = Duration.ofSeconds(20);
+    static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private static final long PAUSE_MILLIS = 250;
 
@@ -57,23 +58,23 @@ final class ListenAddresses {
      * @throws UsageException if the node may not listen there
      * @throws IllegalStateException if it took too long
      */
-    static void await(NodeConfig config, Duration patience, Consumer<String> tell)
+    static void await(NodeConfig config, Duration timeout, Consumer<String> tell)
             throws InterruptedException {
-        long deadline = System.nanoTime() + patience.toNanos();
+        Deadline deadline = Deadline.after(timeout);
         for (HostPort address : of(config)) {
             String told = "";
             Optional<Problem> problem = problem(address);
             while (problem.isPresent()) {
                 String why = "node " + config.self() + " cannot listen at " + address;
                 why += ": " + problem.get().cause();
-                if (System.nanoTime() - deadline >= 0) {
+                if (!deadline.pause(PAUSE_MILLIS)) {
                     throw new IllegalStateException(why + "; " + problem.get().advice());
                 }
                 if (!why.equals(told)) {
-                    tell.accept(why + "; it waits for up to " + patience.toSeconds() + " s");
+                    tell.accept(why + "; it waits for up to " + timeout.toSeconds() + " s");
                     told = why;
                 }
-                Thread.sleep(PAUSE_MILLIS);
+
                 problem = problem(address);
             }
         }

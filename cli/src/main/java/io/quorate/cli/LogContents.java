@@ -62,14 +62,8 @@ final class LogContents implements StorageReport.RecordVisitor {
 
         @Override
         public String toString() {
-            return "positions "
-                    + firstPosition
-                    + " to "
-                    + lastPosition
-                    + ", epochs "
-                    + firstEpoch
-                    + " to "
-                    + lastEpoch;
+            return "positions %s to %s, epochs %s to %s"
+                    .formatted(firstPosition, lastPosition, firstEpoch, lastEpoch);
         }
     }
 

@@ -2,14 +2,16 @@ package io.quorate.cli;
 
 import io.quorate.cli.cluster.ClusterCommandGroup;
 import io.quorate.cli.cluster.StatusCommand;
+import io.quorate.cli.command.BaseCommand;
 import io.quorate.cli.command.CommandRunner;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.StandardOutput;
 import io.quorate.cli.command.Subcommands;
 import io.quorate.cli.command.TypedName;
 import io.quorate.cli.command.UsageException;
+import io.quorate.cli.demo.DemoCommand;
 import io.quorate.cli.kv.KvCommandGroup;
-import io.quorate.cli.kv.TypedKeys;
+import io.quorate.cli.kv.OptionLikeKeys;
 import io.quorate.server.log.Logging;
 import io.quorate.server.node.Version;
 import java.io.PrintWriter;
@@ -22,16 +24,12 @@ import java.util.ServiceLoader;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** The {@code quorate} command: runs, queries and tests key-value servers. */
 @Command(
         name = "quorate",
         description = "Runs, queries and tests replicated key-value servers.",
-        mixinStandardHelpOptions = true,
         versionProvider = Main.VersionText.class,
-        footerHeading = "%nExamples:%n",
         footer = {
             "  quorate up",
             "  quorate kv put greeting hello",
@@ -39,10 +37,7 @@ import picocli.CommandLine.Spec;
             "  quorate down",
             "  quorate demo --kill-leader"
         })
-public final class Main implements Runnable, Subcommands.Group {
-
-    /** Set by picocli. */
-    @Spec private CommandSpec spec = CommandSpec.create();
+public final class Main extends BaseCommand implements Subcommands.Group {
 
     @Override
     public Subcommands subcommands() {
@@ -65,7 +60,7 @@ public final class Main implements Runnable, Subcommands.Group {
     }
 
     @Override
-    public void run() {
+    public Integer call() {
         throw new CommandLine.ParameterException(spec.commandLine(), "Name a command.");
     }
 
@@ -80,7 +75,7 @@ public final class Main implements Runnable, Subcommands.Group {
         if (ClientPreload.isClientCommand(args)) {
             ClientPreload.start();
         } else {
-            HostLookups.keepNone();
+            DnsCache.disable();
             Logging.bridge();
         }
         if (ClassArchiveTraining.isRequested()) {
@@ -104,7 +99,7 @@ public final class Main implements Runnable, Subcommands.Group {
 
     static int runTyped(PrintWriter out, PrintWriter err, String... args) {
         try {
-            return run(out, err, TypedArguments.of(args));
+            return run(out, err, RawArguments.of(args));
         } catch (UsageException e) {
             err.println("quorate: " + e.getMessage());
             return ExitCode.USAGE;
@@ -118,14 +113,14 @@ public final class Main implements Runnable, Subcommands.Group {
         if (Subcommands.addNamed(one, List.of(args))) {
             one.setCommandName(TypedName.get());
             CommandRunner.prepareToRun(one, out, err);
-            String[] marked = TypedKeys.marked(one, args);
+            String[] marked = OptionLikeKeys.marked(one, args);
             if (isRequest(one, marked)) {
                 return one.execute(marked);
             }
         }
         // Only with all commands loaded can the message explain the mistake and suggest a command.
         CommandLine all = withAll(out, err);
-        return all.execute(TypedKeys.marked(all, args));
+        return all.execute(OptionLikeKeys.marked(all, args));
     }
 
     /** The command with all that are below it. */
@@ -150,11 +145,7 @@ public final class Main implements Runnable, Subcommands.Group {
     /** Whether the words are valid, and request more than help. */
     private static boolean isRequest(CommandLine line, String... words) {
         try {
-            CommandLine.ParseResult parsed = line.parseArgs(words);
-            while (parsed.hasSubcommand()) {
-                parsed = parsed.subcommand();
-            }
-            return !parsed.isUsageHelpRequested();
+            return !Subcommands.parse(line, words).isUsageHelpRequested();
         } catch (CommandLine.ParameterException e) {
             return false;
         }

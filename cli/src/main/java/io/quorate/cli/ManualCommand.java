@@ -1,35 +1,29 @@
 package io.quorate.cli;
 
+import io.quorate.cli.command.BaseCommand;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.manual.ManualPage;
 import io.quorate.server.node.Version;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code quorate manual}. */
 @Command(
         name = "manual",
         description = "Writes the manual pages of all commands, for 'man'.",
-        mixinStandardHelpOptions = true,
-        footerHeading = "%nExample:%n",
         footer = "  quorate manual ~/.local/share/man/man1 && man quorate-kv-get")
-final class ManualCommand implements Callable<Integer> {
-
-    @Spec private CommandSpec spec = CommandSpec.create();
+final class ManualCommand extends BaseCommand {
 
     @Parameters(paramLabel = "DIR", description = "The folder; created if it is missing.")
     private Path folder = Path.of("");
 
     @Override
     public Integer call() throws IOException {
-        CommandLine all = Main.withAll(spec.commandLine().getOut(), spec.commandLine().getErr());
+        CommandLine all = Main.withAll(out(), err());
         all.setCommandName("quorate");
         Files.createDirectories(folder);
         write(all);

@@ -9,7 +9,6 @@ import io.quorate.server.config.Config;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -162,12 +161,8 @@ final class NewClusterOptions {
                 || httpPort != null
                 || !frontEndPorts.given().isEmpty()) {
             throw new UsageException(
-                    folder.path()
-                            + " holds a cluster already: leave out the options for a new one"
-                            + " (--host, --client-port, --peer-port, --http-port, "
-                            + FrontEndPorts.names()
-                            + ","
-                            + " --tls, --secure, --spare, --insecure)");
+                    "%s holds a cluster already: leave out the options for a new one (--host, --client-port, --peer-port, --http-port, %s, --tls, --secure, --spare, --insecure)"
+                            .formatted(folder.path(), FrontEndPorts.names()));
         }
     }
 
@@ -175,13 +170,8 @@ final class NewClusterOptions {
             ClusterFolder folder, String what, @Nullable Object asked, Object found) {
         if (asked != null && !asked.equals(found)) {
             throw new UsageException(
-                    String.format(
-                            Locale.ROOT,
-                            "%s holds a cluster already, and %s is '%s' there, not '%s'",
-                            folder.path(),
-                            what,
-                            found,
-                            asked));
+                    "%s holds a cluster already, and %s is '%s' there, not '%s'"
+                            .formatted(folder.path(), what, found, asked));
         }
     }
 }

@@ -2,9 +2,8 @@ package io.quorate.cli;
 
 import io.quorate.api.HostPort;
 import io.quorate.api.NodeId;
-import io.quorate.cli.command.CommandRunner;
-import io.quorate.cli.command.Overrides;
 import io.quorate.cli.command.ProtocolNames;
+import io.quorate.cli.command.SetOption;
 import io.quorate.cli.command.ShellWord;
 import io.quorate.cli.command.UsageException;
 import io.quorate.kv.protocol.KvFrontEndProvider;
@@ -56,7 +55,7 @@ final class NodeOptions {
                             + " ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
     private String protocol = ClientProtocols.MAIN;
 
-    @Mixin private Overrides overrides = new Overrides();
+    @Mixin private SetOption overrides = new SetOption();
 
     /** The config file, if there is one. */
     Optional<Path> file() {
@@ -96,11 +95,7 @@ final class NodeOptions {
 
     /** The config, with its mistakes. */
     Config config(Map<String, String> environment) {
-        try {
-            KvFrontEndProvider.all().named(protocol);
-        } catch (IllegalArgumentException e) {
-            throw new UsageException(CommandRunner.message(e));
-        }
+        UsageException.ifInvalid(() -> KvFrontEndProvider.all().named(protocol));
         return new ConfigReader()
                 .read(file().orElse(null), environment, overrides.all(), protocol, this::portSets);
     }
@@ -118,11 +113,11 @@ final class NodeOptions {
         if (node != null && node.isBlank()) {
             throw new UsageException("--node has no number; is a variable empty?");
         }
-        try {
-            return number.isEmpty() ? Optional.empty() : Optional.of(config.numbers().node(number));
-        } catch (IllegalArgumentException e) {
-            throw new UsageException(CommandRunner.message(e));
-        }
+        return UsageException.ifInvalid(
+                () ->
+                        number.isEmpty()
+                                ? Optional.empty()
+                                : Optional.of(config.numbers().node(number)));
     }
 
     /** The address with another port than in the config; empty if the config has this one. */
@@ -138,12 +133,8 @@ final class NodeOptions {
             }
             if (at.isPresent() && at.get().port() == chosen && !isSelf && node == null) {
                 throw new UsageException(
-                        "port "
-                                + chosen
-                                + " is that of node "
-                                + member.id()
-                                + ": add --node "
-                                + member.id());
+                        "port %s is that of node %2$s: add --node %2$s"
+                                .formatted(chosen, member.id()));
             }
             if (at.isPresent() && isSelf && host.isEmpty()) {
                 host = at.get().host();

@@ -3,9 +3,6 @@ package io.quorate.cli;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.NodeId;
 import io.quorate.cli.command.CommandRunner;
-import io.quorate.cli.command.ExitCode;
-import io.quorate.cli.command.TypedName;
-import io.quorate.server.node.Cure;
 import io.quorate.server.node.Node;
 import io.quorate.server.node.NodeStop;
 import io.quorate.server.repair.NodeRepair;
@@ -25,16 +22,16 @@ final class NodeProcess {
 
     private final Node node;
     private final NodeId self;
-    private final Cure cure;
+
     private final PrintWriter err;
     private final BoundedClose close;
     private final Thread hook;
 
     /** From now on, a request to end the process closes the node first. */
-    NodeProcess(Node node, Cure cure, PrintWriter err) {
+    NodeProcess(Node node, PrintWriter err) {
         this.node = node;
         this.self = node.config().self();
-        this.cure = cure;
+
         this.err = err;
         this.close = new BoundedClose(node::close, CLOSE_MAX, this::notClosed);
         this.hook = new Thread(close::await, "shutdown");
@@ -47,7 +44,7 @@ final class NodeProcess {
      * @return whether to start it again in this process
      */
     boolean closesForRepair() {
-        ConsensusError error = node.stopped().toCompletableFuture().join().error();
+        ConsensusError error = awaitStop().error();
         if (!(error instanceof ConsensusError.Corrupt) || !NodeRepair.isOn(node.config())) {
             return false;
         }
@@ -60,32 +57,21 @@ final class NodeProcess {
         }
     }
 
-    /**
-     * Waits until the node has stopped for good, prints the reason, and closes it.
-     *
-     * @return the exit code
-     */
-    int await() {
-        NodeStop stop = node.stopped().toCompletableFuture().join();
-        err.println(
-                "quorate: node "
-                        + self
-                        + (stop.restartHelps()
-                                ? " has stopped, start it again: "
-                                : " has stopped: ")
-                        + TypedName.in(cure.message(stop.error())));
+    /** Waits until the node has stopped permanently. */
+    NodeStop awaitStop() {
+        return node.stopped().toCompletableFuture().join();
+    }
+
+    /** Closes the node, and kills this process if that hangs. */
+    void close() {
         close.await();
-        return stop.restartHelps() ? ExitCode.STOPPED : ExitCode.NEEDS_CARE;
     }
 
     private void notClosed(Throwable failure) {
         if (failure instanceof TimeoutException) {
-            err.println(
-                    "node "
-                            + self
-                            + " has not closed within "
-                            + CLOSE_MAX.toSeconds()
-                            + " s: its process is killed");
+            err.printf(
+                    "node %s has not closed within %s s: its process is killed%n",
+                    self, CLOSE_MAX.toSeconds());
             kill();
         } else {
             err.println("node " + self + " could not close: " + CommandRunner.message(failure));

@@ -4,12 +4,15 @@ import io.quorate.api.ConsensusException;
 import io.quorate.api.NodeId;
 import io.quorate.api.Providers;
 import io.quorate.cli.backup.Restoration;
+import io.quorate.cli.command.BaseCommand;
+import io.quorate.cli.command.CommandRunner;
 import io.quorate.cli.command.ConfigFiles;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.ShellWord;
-import io.quorate.cli.command.StandardOutput;
+import io.quorate.cli.command.Terminal;
 import io.quorate.cli.command.TypedName;
 import io.quorate.cli.command.UsageException;
+import io.quorate.cli.local.ExitReason;
 import io.quorate.kv.protocol.KvFrontEndProvider;
 import io.quorate.server.config.ClientProtocols;
 import io.quorate.server.config.Config;
@@ -22,35 +25,30 @@ import io.quorate.server.node.Cure;
 import io.quorate.server.node.Node;
 import io.quorate.server.node.NodeRebuild;
 import io.quorate.server.node.NodeStop;
-import java.io.PrintWriter;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.concurrent.Callable;
+import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code quorate serve}. */
 @Command(
         name = "serve",
         description = "Runs one node until it is told to stop (Ctrl-C).",
-        mixinStandardHelpOptions = true,
-        footerHeading = "%nExamples:%n",
         footer = {
             "  quorate serve --config quorate.toml --node 1",
             "  quorate serve --config quorate.toml --node 2 --rebuild",
             "  quorate serve --config cluster.toml --node_id 0 --port 9090 --protocol thrift",
             "  quorate serve --node 1 --set deployment.mode=standalone --set kv.store=memory"
         })
-final class ServeCommand implements Callable<Integer> {
+final class ServeCommand extends BaseCommand {
 
     private static final int REPAIRS_PER_HOUR_MAX = 10;
-
-    @Spec private CommandSpec spec = CommandSpec.create();
 
     @Mixin private NodeOptions options = new NodeOptions();
 
@@ -64,156 +62,139 @@ final class ServeCommand implements Callable<Integer> {
     private boolean rebuild;
 
     @Override
-    public Integer call() throws InterruptedException {
+    public Integer call() throws IOException, InterruptedException {
+        try (ExitReason reason = ExitReason.open()) {
+            try {
+                return serve(nodeConfig(), reason);
+            } catch (RuntimeException e) {
+                reason.record(TypedName.in(CommandRunner.message(e)));
+                throw e;
+            }
+        }
+    }
+
+    /** Reads and checks the config of this node, and applies its log settings. */
+    private NodeConfig nodeConfig() {
         Config given = options.config(System.getenv());
         NodeId self =
                 options.node(given)
                         .orElseThrow(
                                 () -> new UsageException("which member is this? say --node N"));
-        ConfigFiles.refuse(given, self, spec.commandLine().getErr());
-        NodeConfig config = nodeConfig(given, self);
-        requireWhole(config);
+        ConfigFiles.printWarnings(given.warnings(), err());
+        ConfigFiles.refuse(ConfigFiles.mistakes(given, List.of(self)));
+        NodeConfig config = ConfigFiles.nodeConfig(given, self);
+        requireNetworkTransport(config);
+        requireFinishedRestore(config);
         Logging.apply(LogConfig.of(given));
+        return config;
+    }
+
+    private int serve(NodeConfig config, ExitReason reason) throws InterruptedException {
+        Cure advice = new Cure(config, options.serveCommand(config.self()));
         try {
-            return run(config);
+            if (rebuild) {
+                rebuild(config);
+            }
+            ListenAddresses.await(config, ListenAddresses.TIMEOUT, err()::println);
+            return runUntilStopped(config, advice, reason);
         } catch (ConsensusException e) {
-            Cure cure = new Cure(config, options.serveCommand(config.self()));
             if (new NodeStop(e.error()).restartHelps()) {
-                throw new ConsensusException(cure.addedTo(e.error()), e);
+                throw new ConsensusException(advice.addedTo(e.error()), e);
             }
-            spec.commandLine()
-                    .getErr()
-                    .println("quorate: " + TypedName.in(cure.message(e.error())));
-            return ExitCode.NEEDS_CARE;
+            printExit(reason, "", advice.message(e.error()));
+            return ExitCode.NEEDS_OPERATOR;
         }
     }
 
-    private int run(NodeConfig config) throws InterruptedException {
-        PrintWriter out = spec.commandLine().getOut();
-        if (rebuild) {
-            if (config.mode() == DeploymentMode.STANDALONE || config.members().size() == 1) {
-                throw new UsageException(
-                        "a standalone node has no other replica to be rebuilt from");
-            }
-            out.println(
-                    "node "
-                            + config.self()
-                            + " continues from another replica's state at position "
-                            + NodeRebuild.prepare(config));
+    private void rebuild(NodeConfig config) {
+        if (isAlone(config)) {
+            throw new UsageException("a standalone node has no other replica to be rebuilt from");
         }
-        ListenAddresses.await(
-                config, ListenAddresses.PATIENCE, spec.commandLine().getErr()::println);
-        NodeFolder folder = new NodeFolder(config.dataDirectory());
-        boolean wasEmpty = folder.isEmpty();
-        Node running = start(config, folder);
-        NodeProcess process = process(running);
-        out.println(
-                "node "
-                        + config.self()
-                        + " of cluster "
-                        + config.cluster()
-                        + " serves clients at "
-                        + running.clientAddress());
-        for (KvFrontEndProvider protocol : ClientProtocols.further()) {
-            running.clientAddress(protocol.name())
-                    .ifPresent(at -> out.println("and over " + protocol.title() + " at " + at));
-        }
-        if (wasEmpty && !folder.isEmpty()) {
-            out.println(
-                    "node "
-                            + config.self()
-                            + " begins with nothing: "
-                            + config.dataDirectory()
-                            + " was empty");
-        }
-        if (out instanceof StandardOutput terminal && terminal.isTerminal()) {
-            running.httpAddress().ifPresent(at -> out.println("look at it: http://" + at + "/"));
-            out.println(
-                    TypedName.in(
-                            "try: quorate kv --endpoints "
-                                    + running.clientAddress()
-                                    + " put greeting hello"));
-        }
-        return await(process, config);
+        out().printf(
+                        "node %s continues from another replica's state at position %s%n",
+                        config.self(), NodeRebuild.prepare(config));
     }
 
-    /** Starts the node again after each damage, unless its disk keeps failing. */
-    private int await(NodeProcess first, NodeConfig config) {
-        NodeProcess process = first;
+    /** Runs the node, and restarts it to repair damaged files, unless its disk keeps failing. */
+    private int runUntilStopped(NodeConfig config, Cure advice, ExitReason reason) {
+        NodeProcess process = start(config);
         ArrayDeque<Long> restarts = new ArrayDeque<>();
         while (process.closesForRepair()) {
             long now = System.nanoTime();
             restarts.removeIf(at -> now - at > Duration.ofHours(1).toNanos());
             restarts.add(now);
             if (restarts.size() > REPAIRS_PER_HOUR_MAX) {
-                spec.commandLine()
-                        .getErr()
-                        .println(
-                                "quorate: node "
-                                        + config.self()
-                                        + " has found damage "
-                                        + restarts.size()
-                                        + " times within an hour, and stops: move "
-                                        + config.dataDirectory()
-                                        + " to another disk, and start it again");
-                return ExitCode.NEEDS_CARE;
+                printExit(
+                        reason,
+                        "",
+                        "node %s has found damage %s times within an hour, and stops: move %s to another disk, and start it again"
+                                .formatted(config.self(), restarts.size(), config.dataDirectory()));
+                return ExitCode.NEEDS_OPERATOR;
             }
-            process = process(Node.start(config));
+            process = new NodeProcess(Node.start(config), err());
         }
-        return process.await();
+        NodeStop stop = process.awaitStop();
+        String stopped = stop.restartHelps() ? " has stopped, start it again: " : " has stopped: ";
+        printExit(reason, "node " + config.self() + stopped, advice.message(stop.error()));
+        process.close();
+        return stop.restartHelps() ? ExitCode.STOPPED : ExitCode.NEEDS_OPERATOR;
     }
 
-    private NodeProcess process(Node running) {
-        NodeConfig config = running.config();
-        return new NodeProcess(
-                running,
-                new Cure(config, options.serveCommand(config.self())),
-                spec.commandLine().getErr());
+    private void printExit(ExitReason reason, String prefix, String message) {
+        err().println("quorate: " + prefix + TypedName.in(message));
+        reason.record(TypedName.in(message));
     }
 
-    /** A node that a restore was to fill would otherwise vote with an empty state. */
-    private void requireWhole(NodeConfig config) {
+    /** Starts the node for the first time, and prints where it serves. */
+    private NodeProcess start(NodeConfig config) {
+        Path data = config.dataDirectory();
+        NodeFolder folder = new NodeFolder(data);
+        boolean wasEmpty = folder.isEmpty();
+        Path configFile = options.file().orElse(Path.of(""));
+        Optional<Path> other = folder.otherConfig(configFile).filter(Files::isRegularFile);
+        if (other.isPresent()) {
+            err().printf(
+                            "warning: the files in %s were last used by a node of %s%n",
+                            data, other.get());
+        }
+        Node node = Node.start(config);
+        folder.startedBy(configFile);
+        NodeProcess process = new NodeProcess(node, err());
+        out().printf(
+                        "node %s of cluster %s serves clients at %s%n",
+                        config.self(), config.cluster(), node.clientAddress());
+        for (KvFrontEndProvider protocol : ClientProtocols.further()) {
+            node.clientAddress(protocol.name())
+                    .ifPresent(at -> out().println("and over " + protocol.title() + " at " + at));
+        }
+        if (wasEmpty && !folder.isEmpty()) {
+            out().printf("node %s begins with nothing: %s was empty%n", config.self(), data);
+        }
+        if (Terminal.isTerminal(out())) {
+            node.httpAddress().ifPresent(at -> out().println("watch it: http://" + at + "/"));
+            printHint(
+                    "try: quorate kv --endpoints " + node.clientAddress() + " put greeting hello");
+        }
+        return process;
+    }
+
+    /** After an interrupted restore, the node would otherwise vote with an empty state. */
+    private void requireFinishedRestore(NodeConfig config) {
         if (Restoration.isUnfinished(config.dataDirectory())) {
+            String file = options.file().map(path -> " --config " + ShellWord.of(path)).orElse("");
             throw new UsageException(
-                    "a restore into "
-                            + config.dataDirectory()
-                            + " was cut short: repeat it: quorate cluster restore FILE"
-                            + options.file()
-                                    .map(file -> " --config " + ShellWord.of(file))
-                                    .orElse("")
-                            + " --node "
-                            + config.self());
+                    "a restore into %s was cut short: repeat it: quorate cluster restore FILE%s --node %s"
+                            .formatted(config.dataDirectory(), file, config.self()));
         }
     }
 
-    /** Starts the node, and reports if another config used its files before. */
-    private Node start(NodeConfig config, NodeFolder folder) {
-        Path place = options.file().orElse(Path.of(""));
-        folder.otherConfig(place)
-                .filter(Files::isRegularFile)
-                .ifPresent(
-                        other ->
-                                spec.commandLine()
-                                        .getErr()
-                                        .println(
-                                                "warning: the files in "
-                                                        + config.dataDirectory()
-                                                        + " were last used by a node of "
-                                                        + other));
-        Node running = Node.start(config);
-        folder.startedBy(place);
-        return running;
+    private static boolean isAlone(NodeConfig config) {
+        return config.mode() == DeploymentMode.STANDALONE || config.members().size() == 1;
     }
 
-    private static NodeConfig nodeConfig(Config config, NodeId self) {
-        NodeConfig nodeConfig = ConfigFiles.nodeConfig(config, self);
-        checkProcesses(nodeConfig);
-        return nodeConfig;
-    }
-
-    private static void checkProcesses(NodeConfig config) {
-        boolean alone = config.mode() == DeploymentMode.STANDALONE || config.members().size() == 1;
-        if (!alone && !Providers.transports().named(config.transport()).crossesProcesses()) {
+    private static void requireNetworkTransport(NodeConfig config) {
+        if (!isAlone(config)
+                && !Providers.transports().named(config.transport()).crossesProcesses()) {
             throw new UsageException(
                     "transport '"
                             + config.transport()

@@ -1,17 +1,17 @@
 package io.quorate.cli;
 
 import io.quorate.api.SavedText;
-import io.quorate.cli.command.CommandRunner;
+import io.quorate.api.support.DurableFiles;
+import io.quorate.cli.command.BaseCommand;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.UsageException;
-import io.quorate.cli.tls.OwnerFiles;
+import io.quorate.cli.tls.SecretFiles;
 import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.KvToken;
 import io.quorate.server.access.TokenText;
 import io.quorate.server.access.UsersText;
 import io.quorate.server.json.Json;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -21,40 +21,33 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code quorate token}. */
 @Command(
         name = "token",
         description = "Makes tokens that identify users to nodes.",
-        mixinStandardHelpOptions = true,
-        footerHeading = "%nExamples:%n",
         footer = {
             "  quorate token new alice --role write",
             "  quorate token new backup --role admin --days 90 --users users --token-file b.token"
         })
-final class TokenCommand implements Runnable {
+final class TokenCommand extends BaseCommand {
 
     private static final int DAYS_MAX = 36_500;
 
-    @Spec private CommandSpec spec = CommandSpec.create();
-
     @Override
-    public void run() {
+    public Integer call() {
         throw new UsageException("use 'quorate token new NAME --role ROLE'");
     }
 
     @Command(
             name = "new",
+            mixinStandardHelpOptions = true,
             description = {
                 "Makes a token, and its line for the file of users of a node (server.users).",
                 "The token is shown only once. The line does not reveal it."
             },
-            mixinStandardHelpOptions = true,
-            footerHeading = "%nExamples:%n",
             footer = {
                 "  quorate token new alice --role write",
                 "  quorate token new alice --role read --days 90 --users users --token-file a.token"
@@ -86,28 +79,19 @@ final class TokenCommand implements Runnable {
                     @Nullable Path tokenFile,
             @Option(names = "--json", description = "Prints one JSON object.") boolean json)
             throws IOException {
-        KvToken token = made(name);
+        KvToken token = UsageException.ifInvalid(() -> TokenText.make(name));
         String line = UsersText.line(token, role, until(days));
         if (users != null) {
             requireFile(users);
         }
         if (tokenFile != null) {
-            OwnerFiles.create(tokenFile);
-            Files.writeString(tokenFile, token.secret() + System.lineSeparator());
+            SecretFiles.write(tokenFile, token.secret() + System.lineSeparator());
         }
         if (users != null) {
             append(users, line);
         }
         print(tokenFile == null ? token.secret() : null, users == null ? line : null, json);
         return ExitCode.DONE;
-    }
-
-    private static KvToken made(String name) {
-        try {
-            return TokenText.make(name);
-        } catch (IllegalArgumentException e) {
-            throw new UsageException(CommandRunner.message(e));
-        }
     }
 
     private static Optional<Instant> until(@Nullable Integer days) {
@@ -148,11 +132,12 @@ final class TokenCommand implements Runnable {
                 users,
                 (begin + line + "\n").getBytes(SavedText.encoding(there)),
                 StandardOpenOption.CREATE,
-                StandardOpenOption.APPEND);
+                StandardOpenOption.APPEND,
+                StandardOpenOption.SYNC);
+        DurableFiles.syncDirectory(users.toAbsolutePath().resolveSibling(""));
     }
 
     private void print(@Nullable String token, @Nullable String line, boolean json) {
-        PrintWriter out = spec.commandLine().getOut();
         if (json) {
             Json told = new Json();
             if (token != null) {
@@ -161,16 +146,16 @@ final class TokenCommand implements Runnable {
             if (line != null) {
                 told.put("line", line);
             }
-            out.println(told);
+            out().println(told);
             return;
         }
         if (token != null) {
-            out.println("token, shown only once:");
-            out.println(token);
+            out().println("token, shown only once:");
+            out().println(token);
         }
         if (line != null) {
-            out.println("line for the file of users:");
-            out.println(line);
+            out().println("line for the file of users:");
+            out().println(line);
         }
     }
 }

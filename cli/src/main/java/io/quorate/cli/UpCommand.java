@@ -4,32 +4,27 @@ import io.quorate.api.NodeId;
 import io.quorate.cli.command.CommandRunner;
 import io.quorate.cli.command.ConfigFiles;
 import io.quorate.cli.command.ExitCode;
+import io.quorate.cli.command.JsonCommand;
 import io.quorate.cli.command.OptionValues;
 import io.quorate.cli.command.Table;
-import io.quorate.cli.command.TypedName;
-import io.quorate.cli.command.UsageException;
 import io.quorate.cli.local.ClusterFolder;
-import io.quorate.kv.client.KvClientConfig;
+import io.quorate.cli.local.Deadline;
 import io.quorate.server.config.Config;
 import io.quorate.server.json.Json;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.Writer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code quorate up}. */
 @Command(
@@ -41,18 +36,14 @@ import picocli.CommandLine.Spec;
             "Makes the folder first, as 'quorate init' does, if it is missing. Nodes that are up"
                     + " are left alone. It tells why a node that it starts again had ended."
         },
-        mixinStandardHelpOptions = true,
-        footerHeading = "%nExamples:%n",
         footer = {
             "  quorate up --nodes 3",
             "  quorate up --dir my-cluster --nodes 5 --engine paxos --tls",
             "  quorate up --dir my-cluster --json"
         })
-final class UpCommand implements Callable<Integer> {
+final class UpCommand extends JsonCommand {
 
-    private static final long STOP_SECONDS = 20;
-
-    @Spec private CommandSpec spec = CommandSpec.create();
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
 
     @Mixin private FolderOption option = new FolderOption();
 
@@ -64,151 +55,170 @@ final class UpCommand implements Callable<Integer> {
             description = "How long the nodes may take to serve (default: ${DEFAULT-VALUE} s).")
     private double seconds = 120;
 
-    @Option(names = "--json", description = "Prints one JSON object.")
-    private boolean json;
+    /** The processes in the folder, whether this command or an earlier one has started them. */
+    private final TreeMap<NodeId, ProcessHandle> running = new TreeMap<>();
+
+    /** The nodes that this command has started. */
+    private final List<NodeId> started = new ArrayList<>();
+
+    /** The nodes that run although no {@code quorate up} has started them. */
+    private final Set<NodeId> unmanaged = new TreeSet<>();
+
+    /** The reason for each node that does not serve. */
+    private final TreeMap<NodeId, String> problems = new TreeMap<>();
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        Duration patience = patience();
-        ClusterFolder folder = option.folder();
-        Config config = config(folder);
-        return folder.exclusively(() -> up(folder, config, patience));
+        Duration timeout = OptionValues.seconds("--wait", seconds);
+        LocalCluster cluster = readOrCreate(option.folder());
+        return cluster.folder().exclusively(() -> up(cluster, timeout));
     }
 
-    private Duration patience() {
-        try {
-            return OptionValues.seconds("--wait", seconds);
-        } catch (IllegalArgumentException e) {
-            throw new UsageException(CommandRunner.message(e));
-        }
-    }
-
-    private Config config(ClusterFolder folder) throws IOException {
-        PrintWriter err = spec.commandLine().getErr();
-        if (!folder.isMade()) {
+    private LocalCluster readOrCreate(ClusterFolder folder) throws IOException {
+        boolean isNew = !folder.hasConfig();
+        if (isNew) {
             options.writeTo(folder, false);
-            err.println("wrote " + folder.config());
-            return told(folder, err);
+            err().println("wrote " + folder.config());
         }
-        Config config = told(folder, err);
-        options.requireSame(folder, config);
-        return config;
+        LocalCluster cluster = LocalCluster.read(folder);
+        ConfigFiles.printWarnings(folder.newWarnings(cluster.config().warnings()), err());
+        if (!isNew) {
+            options.requireSame(folder, cluster.config());
+        }
+        return cluster;
     }
 
-    /** Reads the config, and prints its warnings, except those that the last start has printed. */
-    private static Config told(ClusterFolder folder, PrintWriter err) throws IOException {
-        Config config = FolderOption.config(folder, new PrintWriter(Writer.nullWriter()));
-        folder.newWarnings(config.warnings()).forEach(text -> err.println("warning: " + text));
-        return config;
-    }
-
-    private int up(ClusterFolder folder, Config config, Duration patience)
+    private int up(LocalCluster cluster, Duration timeout)
             throws IOException, InterruptedException {
-        TreeMap<NodeId, String> endpoints = FolderOption.endpoints(config);
-        ConfigFiles.refuse(ConfigFiles.mistakes(config, endpoints.keySet()));
-        TreeMap<NodeId, ProcessHandle> running = new TreeMap<>();
-        TreeMap<NodeId, String> problems = new TreeMap<>();
-        EndedNodes ended =
-                new EndedNodes(FolderOption.cluster(config), folder, FolderOption.asked(config));
-        for (NodeId node : endpoints.keySet()) {
-            try {
-                ended.running(node).ifPresent(process -> running.put(node, process));
-            } catch (IOException e) {
-                problems.put(node, CommandRunner.message(e));
-            }
-        }
-        TreeMap<NodeId, KvClientConfig> absent = FolderOption.asked(config);
-        absent.keySet().removeAll(running.keySet());
-        absent.keySet().removeAll(problems.keySet());
-        Set<NodeId> elsewhere = StartedElsewhere.among(absent);
-        absent.keySet().removeAll(elsewhere);
-        List<NodeId> started = new ArrayList<>();
+        ConfigFiles.refuse(ConfigFiles.mistakes(cluster.config(), cluster.endpoints().keySet()));
+        ExitedNodes exited = new ExitedNodes(cluster);
+        List<NodeId> absent = findAbsent(cluster, exited);
         try {
-            for (NodeId node : absent.keySet()) {
-                try {
-                    running.put(node, folder.start(node, Main.class));
-                    started.add(node);
-                    ended.reason(node).ifPresent(why -> tellEnd(node, why));
-                } catch (IOException e) {
-                    problems.put(node, CommandRunner.message(e));
-                }
-            }
-            StartedCluster cluster =
-                    new StartedCluster(
-                            FolderOption.cluster(config),
-                            FolderOption.asked(config),
-                            FolderOption.voters(config),
-                            folder,
-                            running,
-                            elsewhere,
-                            problems);
-            NodeId leader = cluster.await(patience);
-            List<NodeId> useless = new ArrayList<>(started);
-            useless.retainAll(problems.keySet());
-            stop(folder, running, useless);
-            started.removeAll(useless);
-            useless.forEach(running::remove);
-            print(folder, config, running, started, leader);
-            problems.putAll(cluster.waiting());
-            problems.forEach(this::tellProblem);
-            cluster.notAdded().forEach(this::tellNotAdded);
-            elsewhere.removeAll(problems.keySet());
-            elsewhere.forEach(this::tellElsewhere);
-            return problems.isEmpty() && elsewhere.isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
+            absent.forEach(node -> start(cluster.folder(), node, exited));
+            ClusterStartup startup = new ClusterStartup(cluster, running, problems);
+            NodeId leader = startup.await(timeout);
+            stop(cluster.folder(), started.stream().filter(problems::containsKey).toList());
+            report(toJson(cluster, leader), () -> print(cluster, leader));
+            printProblems(startup);
+            return problems.isEmpty() && unmanaged.isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
         } catch (IOException | RuntimeException | InterruptedException e) {
-            // So that no half-started cluster stays.
-            stop(folder, running, started);
+            // Do not leave a half-started cluster behind.
             if (!started.isEmpty()) {
-                spec.commandLine()
-                        .getErr()
-                        .println("the nodes that this command started were stopped again");
+                stop(cluster.folder(), List.copyOf(started));
+                err().println("the nodes that this command started were stopped again");
             }
             throw e;
         }
     }
 
-    private void tellEnd(NodeId node, String why) {
-        spec.commandLine()
-                .getErr()
-                .println("node " + node + " had ended, and is started again: " + why);
-    }
-
-    private void tellProblem(NodeId node, String why) {
-        spec.commandLine().getErr().println("node " + node + " does not serve: " + why);
-    }
-
-    private void tellNotAdded(NodeId node) {
-        spec.commandLine()
-                .getErr()
-                .println(
-                        "node "
-                                + node
-                                + " runs, but is no member: add it with 'quorate cluster add'");
-    }
-
-    private void tellElsewhere(NodeId node) {
-        spec.commandLine()
-                .getErr()
-                .println(
-                        "node "
-                                + node
-                                + " runs already, not started by 'quorate up':"
-                                + " 'quorate down' will not stop it");
-    }
-
-    private static void stop(
-            ClusterFolder folder, Map<NodeId, ProcessHandle> running, List<NodeId> started)
-            throws IOException, InterruptedException {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(STOP_SECONDS);
-        for (NodeId node : started) {
-            ProcessHandle process = running.get(node);
-            if (process != null) {
-                folder.stop(node, process, deadline);
+    /** Returns the nodes that need to be started, and records the state of all others. */
+    private List<NodeId> findAbsent(LocalCluster cluster, ExitedNodes exited)
+            throws InterruptedException {
+        List<NodeId> absent = new ArrayList<>();
+        for (NodeId node : cluster.endpoints().keySet()) {
+            try {
+                Optional<ProcessHandle> process = exited.running(node);
+                if (process.isPresent()) {
+                    running.put(node, process.get());
+                } else if (cluster.answers(node)) {
+                    unmanaged.add(node);
+                } else {
+                    absent.add(node);
+                }
+            } catch (IOException e) {
+                problems.put(node, CommandRunner.message(e));
             }
+        }
+        return absent;
+    }
+
+    private void start(ClusterFolder folder, NodeId node, ExitedNodes exited) {
+        try {
+            running.put(node, folder.start(node, Main.class));
+            started.add(node);
+            exited.reason(node)
+                    .ifPresent(why -> warn(node, "had ended, and is started again: " + why));
+        } catch (IOException e) {
+            problems.put(node, CommandRunner.message(e));
         }
     }
 
-    private static Map<String, String> furtherEndpoints(Config config) {
+    private void stop(ClusterFolder folder, List<NodeId> nodes)
+            throws IOException, InterruptedException {
+        Deadline deadline = Deadline.after(STOP_TIMEOUT);
+        for (NodeId node : nodes) {
+            folder.stop(node, Objects.requireNonNull(running.get(node)), deadline);
+            running.remove(node);
+            started.remove(node);
+        }
+    }
+
+    private void printProblems(ClusterStartup startup) {
+        problems.putAll(startup.waiting());
+        problems.forEach((node, why) -> warn(node, "does not serve: " + why));
+        for (NodeId node : startup.notAdded()) {
+            warn(node, "runs, but is not a member: add it with 'quorate cluster add'");
+        }
+        unmanaged.removeAll(problems.keySet());
+        for (NodeId node : unmanaged) {
+            warn(
+                    node,
+                    "runs already, not started by 'quorate up': 'quorate down' will not stop it");
+        }
+    }
+
+    private void warn(NodeId node, String text) {
+        err().println("node " + node + " " + text);
+    }
+
+    private String state(NodeId node) {
+        return started.contains(node) ? "started" : "was running";
+    }
+
+    private Json toJson(LocalCluster cluster, NodeId leader) {
+        List<Json> rows = new ArrayList<>();
+        running.forEach(
+                (node, process) ->
+                        rows.add(
+                                new Json()
+                                        .put("node", node.value())
+                                        .put("process", process.pid())
+                                        .put("endpoint", cluster.endpoint(node))
+                                        .put("log", cluster.folder().log(node))
+                                        .put("state", state(node))));
+        return new Json()
+                .put("cluster", cluster.name())
+                .put("folder", cluster.folder().path())
+                .put("leader", leader.value())
+                .put("endpoints", String.join(",", cluster.endpoints().values()))
+                .put("nodes", rows);
+    }
+
+    private void print(LocalCluster cluster, NodeId leader) {
+        Table table = new Table("node", "process", "endpoint", "state");
+        running.forEach(
+                (node, process) -> {
+                    String state = state(node) + (node.equals(leader) ? ", leads" : "");
+                    table.row(node, process.pid(), cluster.endpoint(node), state);
+                });
+        table.print(out());
+        out().println("endpoints: " + String.join(",", cluster.endpoints().values()));
+        otherEndpoints(cluster.config())
+                .forEach((protocol, all) -> out().println(protocol + ": " + all));
+        out().println("logs: " + cluster.folder().log(leader).getParent());
+        String scheme = "true".equals(cluster.config().values().get("http.tls")) ? "https" : "http";
+        for (Config.MemberConfig member : cluster.config().members()) {
+            if (member.id().equals(leader) && !member.httpAddress().isEmpty()) {
+                out().println("watch it: " + scheme + "://" + member.httpAddress() + "/");
+            }
+        }
+        printHint("try:  quorate kv put greeting hello" + option.again());
+        printHint("      quorate status" + option.again());
+        printHint("      quorate down" + option.again());
+    }
+
+    /** The addresses of the client protocols other than gRPC, separated by commas, by protocol. */
+    private static Map<String, String> otherEndpoints(Config config) {
         return config.members().stream()
                 .flatMap(member -> member.furtherAddresses().entrySet().stream())
                 .filter(address -> !address.getValue().isEmpty())
@@ -218,62 +228,5 @@ final class UpCommand implements Callable<Integer> {
                                 Map.Entry::getValue,
                                 (some, next) -> some + "," + next,
                                 TreeMap::new));
-    }
-
-    private void print(
-            ClusterFolder folder,
-            Config config,
-            TreeMap<NodeId, ProcessHandle> running,
-            List<NodeId> started,
-            NodeId leader) {
-        PrintWriter out = spec.commandLine().getOut();
-        TreeMap<NodeId, String> endpoints = FolderOption.endpoints(config);
-        List<Json> rows = new ArrayList<>();
-        Table table = new Table("node", "process", "endpoint", "state");
-        running.forEach(
-                (node, process) -> {
-                    String state = started.contains(node) ? "started" : "was running";
-                    String endpoint = Optional.ofNullable(endpoints.get(node)).orElse("");
-                    table.row(
-                            node,
-                            process.pid(),
-                            endpoint,
-                            state + (node.equals(leader) ? ", leads" : ""));
-                    rows.add(
-                            new Json()
-                                    .put("node", node.value())
-                                    .put("process", process.pid())
-                                    .put("endpoint", endpoint)
-                                    .put("log", folder.log(node))
-                                    .put("state", state));
-                });
-        String all = String.join(",", endpoints.values());
-        if (json) {
-            out.println(
-                    new Json()
-                            .put("cluster", FolderOption.cluster(config))
-                            .put("folder", folder.path())
-                            .put("leader", leader.value())
-                            .put("endpoints", all)
-                            .put("nodes", rows));
-            return;
-        }
-        table.print(out);
-        out.println("endpoints: " + all);
-        furtherEndpoints(config)
-                .forEach((protocol, addresses) -> out.println(protocol + ": " + addresses));
-        out.println("logs: " + folder.log(leader).getParent());
-        for (Config.MemberConfig member : config.members()) {
-            if (member.id().equals(leader) && !member.httpAddress().isEmpty()) {
-                out.println(
-                        "watch it: "
-                                + (FolderOption.isHttps(config) ? "https://" : "http://")
-                                + member.httpAddress()
-                                + "/");
-            }
-        }
-        out.println(TypedName.in("try:  quorate kv put greeting hello" + option.again()));
-        out.println(TypedName.in("      quorate status" + option.again()));
-        out.println(TypedName.in("      quorate down" + option.again()));
     }
 }

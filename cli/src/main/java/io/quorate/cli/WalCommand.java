@@ -9,6 +9,7 @@ import io.quorate.api.StorageReport;
 import io.quorate.cli.command.Amount;
 import io.quorate.cli.command.CommandRunner;
 import io.quorate.cli.command.ExitCode;
+import io.quorate.cli.command.JsonCommand;
 import io.quorate.cli.command.Table;
 import io.quorate.cli.command.TypedName;
 import io.quorate.cli.command.UsageException;
@@ -25,26 +26,20 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
-import picocli.CommandLine.Spec;
 
 /** {@code quorate wal}. */
 @Command(
         name = "wal",
         description = "Inspects the log of a stopped node. Changes nothing.",
-        mixinStandardHelpOptions = true,
-        footerHeading = "%nExamples:%n",
         footer = {
             "  quorate wal inspect data/node-1",
             "  quorate wal inspect data/node-1 --records 20 --json",
             "  quorate wal verify data/node-1"
         })
-final class WalCommand implements Runnable {
-
-    @Spec private CommandSpec spec = CommandSpec.create();
+final class WalCommand extends JsonCommand {
 
     @Option(
             names = "--storage",
@@ -53,22 +48,18 @@ final class WalCommand implements Runnable {
             description = "The storage that wrote it (default: ${DEFAULT-VALUE}).")
     private String storage = "wal";
 
-    @Option(names = "--json", scope = ScopeType.INHERIT, description = "Prints one JSON object.")
-    private boolean json;
-
     @Override
-    public void run() {
+    public Integer call() {
         throw new UsageException("use 'quorate wal inspect DIR' or 'quorate wal verify DIR'");
     }
 
     @Command(
             name = "inspect",
+            mixinStandardHelpOptions = true,
             description = {
                 "Shows its node, files, positions, epochs and snapshots.",
                 "Exit code 1 if it is damaged."
             },
-            mixinStandardHelpOptions = true,
-            footerHeading = "%nExamples:%n",
             footer = {
                 "  quorate wal inspect data/node-1",
                 "  quorate wal inspect data/node-1 --records 20"
@@ -86,57 +77,50 @@ final class WalCommand implements Runnable {
 
     @Command(
             name = "verify",
+            mixinStandardHelpOptions = true,
             description = {
                 "Reads and checks all that the node reads when it starts, its store included.",
                 "Exit code 1 if it would not start; the output says why, and where damage is."
             },
-            mixinStandardHelpOptions = true,
-            footerHeading = "%nExample:%n",
             footer = "  quorate wal verify data/node-1 --json")
     int verify(@Parameters(paramLabel = "DIR", description = "A node's folder.") Path directory) {
         return look(directory, new LogContents(0), false);
     }
 
-    private int look(Path directory, LogContents contents, boolean all) {
-        StorageProvider provider;
-        try {
-            provider = Providers.storages().named(storage);
-        } catch (IllegalArgumentException e) {
-            throw new UsageException(CommandRunner.message(e));
-        }
-        PrintWriter out = spec.commandLine().getOut();
-        StorageReport report;
+    /**
+     * Reads the log and prints the outcome.
+     *
+     * @param inspect true to list the contents; false to check that the node would start
+     */
+    private int look(Path directory, LogContents contents, boolean inspect) {
+        StorageProvider provider =
+                UsageException.ifInvalid(() -> Providers.storages().named(storage));
         try {
             Path log = storageIn(directory);
-            report = read(provider, log, contents);
-            Optional<String> refusal =
-                    all ? Optional.empty() : refusal(directory, provider, log, report);
+            StorageReport report = read(provider, log, contents);
+            if (inspect) {
+                report(asJson(report, contents), () -> print(out(), report, contents));
+                return ExitCode.DONE;
+            }
+            Optional<String> refusal = refusal(directory, provider, log, report);
             if (refusal.isPresent()) {
-                out.println(
-                        json
-                                ? new Json().put("sound", false).put("problem", refusal.get())
-                                : "the node does not start: " + refusal.get());
+                report(
+                        new Json().put("sound", false).put("problem", refusal.get()),
+                        "the node does not start: " + refusal.get());
                 return ExitCode.FAILED;
             }
+            String records = Amount.of(contents.count(), "records");
+            report(
+                    asJson(report, contents),
+                    "sound: " + records + ", " + Amount.of(contents.bytes(), "bytes"));
+            return ExitCode.DONE;
         } catch (ConsensusException e) {
-            if (!(e.error() instanceof ConsensusError.Corrupt)) {
+            if (!(e.error() instanceof ConsensusError.Corrupt damage)) {
                 throw e;
             }
-            damaged(out, directory, (ConsensusError.Corrupt) e.error());
+            reportDamage(directory, damage);
             return ExitCode.FAILED;
         }
-        if (json) {
-            out.println(asJson(report, contents));
-        } else if (all) {
-            print(out, report, contents);
-        } else {
-            out.println(
-                    "sound: "
-                            + Amount.of(contents.count(), "records")
-                            + ", "
-                            + Amount.of(contents.bytes(), "bytes"));
-        }
-        return ExitCode.DONE;
     }
 
     /** After a change of engines, only the storage's note tells which engine wrote which log. */
@@ -180,65 +164,43 @@ final class WalCommand implements Runnable {
         return Files.isDirectory(within) ? within : directory;
     }
 
-    private void damaged(PrintWriter out, Path directory, ConsensusError.Corrupt damage) {
-        String cure = TypedName.in(Cure.withoutConfig(directory, damage));
-        out.println(
-                json
-                        ? new Json()
-                                .put("sound", false)
-                                .put("file", damage.file())
-                                .put("offset", damage.offset())
-                                .put("problem", damage.detail())
-                                .put("cure", cure)
-                        : "damaged: "
-                                + damage.file()
-                                + " at offset "
-                                + damage.offset()
-                                + ": "
-                                + damage.detail()
-                                + System.lineSeparator()
-                                + cure);
+    private void reportDamage(Path directory, ConsensusError.Corrupt damage) {
+        String advice = TypedName.in(Cure.withoutConfig(directory, damage));
+        report(
+                new Json()
+                        .put("sound", false)
+                        .put("file", damage.file())
+                        .put("offset", damage.offset())
+                        .put("problem", damage.detail())
+                        .put("cure", advice),
+                "damaged: %s at offset %s: %s%n%s"
+                        .formatted(damage.file(), damage.offset(), damage.detail(), advice));
     }
 
     private static void print(PrintWriter out, StorageReport report, LogContents contents) {
-        out.println(
-                "node "
-                        + report.node()
-                        + " of cluster "
-                        + report.cluster()
-                        + ", engine "
-                        + report.engine()
-                        + ", incarnation "
-                        + report.incarnation());
+        out.printf(
+                "node %s of cluster %s, engine %s, incarnation %s%n",
+                report.node(), report.cluster(), report.engine(), report.incarnation());
         Table files = new Table("file", "bytes", "");
-        report.files()
-                .forEach(
-                        file ->
-                                files.row(
-                                        Path.of(file.name()).getFileName(),
-                                        file.bytes(),
-                                        file.detail()));
+        for (StorageReport.FileReport file : report.files()) {
+            files.row(Path.of(file.name()).getFileName(), file.bytes(), file.detail());
+        }
         files.print(out);
         for (StorageReport.GroupReport group : report.groups()) {
-            LogContents.Span span = contents.of(group.group());
-            out.println(
-                    "group "
-                            + group.group()
-                            + ": records "
-                            + group.firstLsn()
-                            + " to "
-                            + group.lastLsn()
-                            + ", "
-                            + span
-                            + group.snapshot()
-                                    .map(
-                                            snapshot ->
-                                                    ", snapshot at position "
-                                                            + snapshot.position()
-                                                            + " of "
-                                                            + snapshot.size()
-                                                            + " bytes")
-                                    .orElse(", no snapshot"));
+            String snapshot =
+                    group.snapshot()
+                            .map(
+                                    found ->
+                                            "snapshot at position %s of %s bytes"
+                                                    .formatted(found.position(), found.size()))
+                            .orElse("no snapshot");
+            out.printf(
+                    "group %s: records %s to %s, %s, %s%n",
+                    group.group(),
+                    group.firstLsn(),
+                    group.lastLsn(),
+                    contents.of(group.group()),
+                    snapshot);
         }
         if (!contents.newest().isEmpty()) {
             Table records = new Table("group", "record", "bytes", "positions", "epoch", "");
@@ -258,18 +220,16 @@ final class WalCommand implements Runnable {
 
     private static Json asJson(StorageReport report, LogContents contents) {
         List<Json> files = new ArrayList<>();
-        report.files()
-                .forEach(
-                        file ->
-                                files.add(
-                                        new Json()
-                                                .put("file", file.name())
-                                                .put("bytes", file.bytes())
-                                                .put("detail", file.detail())));
+        for (StorageReport.FileReport file : report.files()) {
+            files.add(
+                    new Json()
+                            .put("file", file.name())
+                            .put("bytes", file.bytes())
+                            .put("detail", file.detail()));
+        }
         List<Json> groups = new ArrayList<>();
         report.groups().forEach(group -> groups.add(asJson(group, contents.of(group.group()))));
-        List<Json> records = new ArrayList<>();
-        contents.newest().forEach(line -> records.add(line.json()));
+        List<Json> records = contents.newest().stream().map(LogContents.Line::json).toList();
         return new Json()
                 .put("sound", true)
                 .put("cluster", report.cluster())

@@ -55,7 +55,7 @@ class UpCommandTest {
         Cli up = Cli.run("up", "--dir", folder, "--json");
         assertThat(up.exit()).as(up.err()).isEqualTo(1);
         assertThat(up.err())
-                .contains("node 3 does not serve: its process has ended")
+                .contains("node 3 does not serve: its process has exited")
                 .contains("was cut short: repeat it: quorate cluster restore FILE --config ")
                 .contains(" --node 3");
         assertThat(up.json().get("nodes"))

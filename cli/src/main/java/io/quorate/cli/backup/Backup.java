@@ -1,5 +1,7 @@
 package io.quorate.cli.backup;
 
+import com.google.common.hash.HashingOutputStream;
+import com.google.common.io.ByteStreams;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.quorate.admin.v1.BackupHeader;
 import io.quorate.api.Bytes;
@@ -10,16 +12,16 @@ import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.function.LongConsumer;
 
 /** A backup in a file. */
 public final class Backup {
 
-    private static final int PIECE_BYTES = 1 << 16;
+    private static final int CHUNK_BYTES = 1 << 16;
 
     private final Path file;
     private final BackupHeader header;
@@ -59,10 +61,8 @@ public final class Backup {
             int version = in.readInt();
             if (version != BackupFormat.VERSION) {
                 throw new IOException(
-                        file
-                                + " is a backup of format "
-                                + version
-                                + ", which this version does not know");
+                        "%s is a backup of format %s, which this version does not know"
+                                .formatted(file, version));
             }
             int length = in.readInt();
             if (length < 0 || length > BackupFormat.HEADER_BYTES_MAX) {
@@ -87,23 +87,29 @@ public final class Backup {
     }
 
     private void checkHash(LongConsumer progress) throws IOException {
-        MessageDigest digest = BackupFormat.digest();
-        long left = stateOffset + header.getSize();
+        long hashedBytes = stateOffset + header.getSize();
         try (InputStream in = Files.newInputStream(file)) {
-            byte[] piece = new byte[PIECE_BYTES];
-            while (left > 0) {
-                int read = in.read(piece, 0, (int) Math.min(piece.length, left));
-                if (read < 0) {
-                    throw damaged(file, "its length");
-                }
-                digest.update(piece, 0, read);
-                left -= read;
-                progress.accept(stateOffset + header.getSize() - left);
+            HashingOutputStream hashed =
+                    new HashingOutputStream(BackupFormat.HASH, OutputStream.nullOutputStream());
+            if (copy(ByteStreams.limit(in, hashedBytes), hashed, progress) < hashedBytes) {
+                throw damaged(file, "its length");
             }
-            if (!Arrays.equals(in.readAllBytes(), digest.digest())) {
+            if (!Arrays.equals(in.readAllBytes(), hashed.hash().asBytes())) {
                 throw damaged(file, "its checksum");
             }
         }
+    }
+
+    /** Copies a stream, reports the bytes copied so far after each chunk, and returns the total. */
+    static long copy(InputStream from, OutputStream to, LongConsumer progress) throws IOException {
+        byte[] chunk = new byte[CHUNK_BYTES];
+        long copied = 0;
+        for (int read = from.read(chunk); read > 0; read = from.read(chunk)) {
+            to.write(chunk, 0, read);
+            copied += read;
+            progress.accept(copied);
+        }
+        return copied;
     }
 
     /** A complete file may still be invalid: another version may write states differently. */
@@ -130,48 +136,13 @@ public final class Backup {
 
     /** The state, to its end. */
     InputStream state() throws IOException {
-        InputStream in = new BufferedInputStream(Files.newInputStream(file), PIECE_BYTES);
+        InputStream in = new BufferedInputStream(Files.newInputStream(file), CHUNK_BYTES);
         try {
             in.skipNBytes(stateOffset);
         } catch (IOException e) {
             in.close();
             throw e;
         }
-        return new Bounded(in, header.getSize());
-    }
-
-    /** The first bytes of a stream. */
-    private static final class Bounded extends InputStream {
-        private final InputStream in;
-        private long left;
-
-        Bounded(InputStream in, long left) {
-            this.in = in;
-            this.left = left;
-        }
-
-        @Override
-        public int read() throws IOException {
-            if (left == 0) {
-                return -1;
-            }
-            left--;
-            return in.read();
-        }
-
-        @Override
-        public int read(byte[] bytes, int offset, int size) throws IOException {
-            if (left == 0 && size > 0) {
-                return -1;
-            }
-            int read = in.read(bytes, offset, (int) Math.min(size, left));
-            left -= Math.max(read, 0);
-            return read;
-        }
-
-        @Override
-        public void close() throws IOException {
-            in.close();
-        }
+        return ByteStreams.limit(in, header.getSize());
     }
 }

@@ -1,8 +1,8 @@
 package io.quorate.cli.backup;
 
+import com.google.common.hash.HashFunction;
+import com.google.common.hash.Hashing;
 import io.quorate.admin.v1.BackupHeader;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /**
  * The bytes of a backup, version 1, big endian.
@@ -22,17 +22,10 @@ final class BackupFormat {
     static final int VERSION = 1;
     static final int PROLOGUE_BYTES = 16;
     static final int HEADER_BYTES_MAX = 1 << 16;
+    static final HashFunction HASH = Hashing.sha256();
     static final int HASH_BYTES = 32;
 
     private BackupFormat() {}
-
-    static MessageDigest digest() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this Java has no SHA-256", e);
-        }
-    }
 
     /** The size of a whole backup, in bytes. */
     static long size(int headerBytes, BackupHeader header) {

@@ -2,13 +2,10 @@ package io.quorate.cli.cluster;
 
 import io.quorate.cli.command.CommandRunner;
 import io.quorate.cli.command.Endpoints;
+import io.quorate.cli.command.JsonCommand;
 import io.quorate.cli.command.Subcommands;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.ScopeType;
-import picocli.CommandLine.Spec;
 
 /** {@code quorate cluster}: the options that its commands have in common. */
 @Command(
@@ -18,8 +15,6 @@ import picocli.CommandLine.Spec;
             "Commands that change something need nodes whose config allows it: see 'quorate"
                     + " config keys server.admin'."
         },
-        mixinStandardHelpOptions = true,
-        footerHeading = "%nExamples:%n",
         footer = {
             "  quorate cluster status",
             "  quorate cluster members --endpoints localhost:50051,localhost:50052",
@@ -35,14 +30,9 @@ import picocli.CommandLine.Spec;
             "  quorate cluster backup monday.backup",
             "  quorate cluster restore monday.backup --config new.toml --node 1"
         })
-public final class ClusterCommandGroup implements Runnable, Subcommands.Group {
-
-    @Spec private CommandSpec spec = CommandSpec.create();
+public final class ClusterCommandGroup extends JsonCommand implements Subcommands.Group {
 
     @Mixin private Endpoints endpoints = new Endpoints();
-
-    @Option(names = "--json", scope = ScopeType.INHERIT, description = "Prints one JSON object.")
-    private boolean json;
 
     @Override
     public Subcommands subcommands() {
@@ -64,15 +54,11 @@ public final class ClusterCommandGroup implements Runnable, Subcommands.Group {
     }
 
     @Override
-    public void run() {
+    public Integer call() {
         throw CommandRunner.noCommandNamed(spec);
     }
 
     Endpoints endpoints() {
         return endpoints;
-    }
-
-    boolean json() {
-        return json;
     }
 }

@@ -1,7 +1,7 @@
 package io.quorate.cli.cluster;
 
 import io.quorate.api.NodeId;
-import io.quorate.kv.client.ClusterMembers;
+import io.quorate.kv.client.KvAdmin;
 import java.util.OptionalLong;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -12,19 +12,13 @@ import picocli.CommandLine.Mixin;
         description =
                 "Makes a voter a learner: it stays a member and gets every decision, but"
                         + " has no vote.",
-        mixinStandardHelpOptions = true,
-        footerHeading = "%nExamples:%n",
         footer = {"  quorate cluster demote 4"})
 final class ClusterDemoteCommand extends MemberChangeCommand {
 
-    @Mixin private Forced forced = new Forced();
-
-    ClusterDemoteCommand() {
-        super("is a learner");
-    }
+    @Mixin private ForceOption force = new ForceOption();
 
     @Override
-    ClusterMembers change(MemberEdit edit, NodeId node, OptionalLong version) {
-        return edit.demote(node, version, forced);
+    Result change(KvAdmin admin, NodeId node, OptionalLong ifVersion) {
+        return new Result("is a learner", admin.demote(node, ifVersion, force.isSet()));
     }
 }

@@ -7,16 +7,12 @@ import io.quorate.cli.command.TypedName;
 import io.quorate.kv.v1.LinkStatus;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.json.Json;
-import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /** {@code quorate cluster explain}. */
 @Command(
@@ -24,61 +20,44 @@ import picocli.CommandLine.Spec;
         description =
                 "Shows a sentence from each node: why it does not lead, decide or apply, or"
                         + " that all is well.",
-        mixinStandardHelpOptions = true,
-        footerHeading = "%nExamples:%n",
         footer = {"  quorate cluster explain", "  quorate cluster explain --json"})
-final class ClusterExplainCommand implements Callable<Integer> {
-
-    @Spec private CommandSpec spec = CommandSpec.create();
-
-    @ParentCommand private ClusterCommandGroup cluster = new ClusterCommandGroup();
+final class ClusterExplainCommand extends ClusterCommand {
 
     @Override
     public Integer call() {
-        PrintWriter out = spec.commandLine().getOut();
-        NodeReplies nodes = NodeReplies.ask(cluster.endpoints().config(), false);
-        List<Json> rows = new ArrayList<>();
-        nodes.replies()
-                .forEach(
-                        (endpoint, reply) ->
-                                rows.add(
-                                        new Json()
-                                                .put("node", reply.getNode())
-                                                .put("endpoint", endpoint)
-                                                .put("health", reply.getHealth())
-                                                .put("role", reply.getRole())
-                                                .put("explanation", reply.getExplanation())));
-        nodes.failures()
-                .forEach(
-                        (endpoint, why) ->
-                                rows.add(new Json().put("endpoint", endpoint).put("error", why)));
+        NodeReplies nodes = NodeReplies.ask(endpoints().config(), false);
+        Json result = new Json().put("nodes", nodes.toJson(ClusterExplainCommand::json));
         if (nodes.replies().isEmpty()) {
-            return CommandRunner.failed(
-                    Failure.nobodyAnswers(), spec.commandLine(), new Json().put("nodes", rows));
+            return CommandRunner.failed(Failure.nobodyAnswers(), spec.commandLine(), result);
         }
-        if (cluster.json()) {
-            out.println(new Json().put("nodes", rows));
-        } else {
-            lines(nodes).forEach(out::println);
-        }
+        report(result, () -> lines(nodes).forEach(out()::println));
         return ExitCode.DONE;
+    }
+
+    private static Json json(String endpoint, StatusReply reply) {
+        return new Json()
+                .put("node", reply.getNode())
+                .put("endpoint", endpoint)
+                .put("health", reply.getHealth())
+                .put("role", reply.getRole())
+                .put("explanation", reply.getExplanation());
     }
 
     /** A line for each node, by their numbers; then the silent endpoints that no member has. */
     static List<String> lines(NodeReplies nodes) {
         TreeMap<Integer, List<String>> byNode = new TreeMap<>();
         List<String> strangers = new ArrayList<>();
-        nodes.failures()
-                .forEach(
-                        (endpoint, why) -> {
-                            int node = nodes.nodeAt(endpoint);
-                            if (node == 0) {
-                                strangers.add(why.contains(endpoint) ? why : endpoint + ": " + why);
-                            } else {
-                                byNode.computeIfAbsent(node, id -> new ArrayList<>())
-                                        .add("node " + node + ": " + why);
-                            }
-                        });
+        for (Map.Entry<String, String> failure : nodes.failures().entrySet()) {
+            String endpoint = failure.getKey();
+            String why = failure.getValue();
+            int node = nodes.nodeAt(endpoint);
+            if (node == 0) {
+                strangers.add(why.contains(endpoint) ? why : endpoint + ": " + why);
+            } else {
+                byNode.computeIfAbsent(node, id -> new ArrayList<>())
+                        .add("node " + node + ": " + why);
+            }
+        }
         Set<Integer> silent = Set.copyOf(byNode.keySet());
         for (StatusReply reply : nodes.replies().values()) {
             byNode.computeIfAbsent(reply.getNode(), id -> new ArrayList<>())

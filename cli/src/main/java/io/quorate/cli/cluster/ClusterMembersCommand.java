@@ -3,12 +3,8 @@ package io.quorate.cli.cluster;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.kv.client.ClusterMembers;
 import io.quorate.kv.client.KvAdmin;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /** {@code quorate cluster members}. */
 @Command(
@@ -16,17 +12,11 @@ import picocli.CommandLine.Spec;
         description =
                 "Lists the members with their roles, addresses and version, as the leader sees"
                         + " them.",
-        mixinStandardHelpOptions = true,
-        footerHeading = "%nExamples:%n",
         footer = {
             "  quorate cluster members",
             "  quorate cluster members --local --endpoints localhost:50052 --json"
         })
-final class ClusterMembersCommand implements Callable<Integer> {
-
-    @Spec private CommandSpec spec = CommandSpec.create();
-
-    @ParentCommand private ClusterCommandGroup cluster = new ClusterCommandGroup();
+final class ClusterMembersCommand extends ClusterCommand {
 
     @Option(
             names = "--local",
@@ -35,16 +25,12 @@ final class ClusterMembersCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        try (KvAdmin admin = cluster.endpoints().connectAdmin()) {
+        try (KvAdmin admin = endpoints().connectAdmin()) {
             ClusterMembers members =
                     local
-                            ? admin.membersAt(cluster.endpoints().addresses().get(0))
+                            ? admin.membersAt(endpoints().target().endpoints().get(0))
                             : admin.members();
-            if (cluster.json()) {
-                spec.commandLine().getOut().println(MembersText.json(members));
-            } else {
-                MembersText.print(spec.commandLine().getOut(), members);
-            }
+            report(MembersText.json(members), () -> MembersText.print(out(), members));
         }
         return ExitCode.DONE;
     }

@@ -3,6 +3,7 @@ package io.quorate.cli.cluster;
 import io.quorate.api.NodeId;
 import io.quorate.cli.command.UsageException;
 import io.quorate.kv.client.ClusterMembers;
+import io.quorate.kv.client.KvAdmin;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -16,8 +17,6 @@ import picocli.CommandLine.Option;
             "Tells all nodes that a member is at another address. It keeps its number and data.",
             "Change the configs too: nodes that start read them."
         },
-        mixinStandardHelpOptions = true,
-        footerHeading = "%nExamples:%n",
         footer = {
             "  quorate cluster move 2 --address db2.example:7379",
             "  quorate cluster move 2 --client-address db2.example:50051"
@@ -36,17 +35,22 @@ final class ClusterMoveCommand extends MemberChangeCommand {
             description = "Where it serves clients (default: where it did).")
     private @Nullable String clientAddress;
 
-    ClusterMoveCommand() {
-        super("has moved");
-    }
-
     @Override
-    ClusterMembers change(MemberEdit edit, NodeId node, OptionalLong version) {
+    void validate() {
         if (address == null && clientAddress == null) {
             throw new UsageException("name its new --address, its new --client-address, or both");
         }
-        ClusterAddCommand.requireEndpoint(clientAddress == null ? "" : clientAddress);
-        return edit.move(
-                node, Optional.ofNullable(address), Optional.ofNullable(clientAddress), version);
+        requireEndpoint(clientAddress == null ? "" : clientAddress);
+    }
+
+    @Override
+    Result change(KvAdmin admin, NodeId node, OptionalLong ifVersion) {
+        ClusterMembers members =
+                admin.move(
+                        node,
+                        Optional.ofNullable(address),
+                        Optional.ofNullable(clientAddress),
+                        ifVersion);
+        return new Result("has moved", members);
     }
 }

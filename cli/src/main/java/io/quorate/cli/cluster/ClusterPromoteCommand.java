@@ -1,7 +1,7 @@
 package io.quorate.cli.cluster;
 
 import io.quorate.api.NodeId;
-import io.quorate.kv.client.ClusterMembers;
+import io.quorate.kv.client.KvAdmin;
 import java.util.OptionalLong;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -10,8 +10,6 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "promote",
         description = "Makes a learner a voter when it has caught up.",
-        mixinStandardHelpOptions = true,
-        footerHeading = "%nExamples:%n",
         footer = {
             "  quorate cluster promote 4",
             "  quorate cluster promote 4 --no-wait",
@@ -19,16 +17,11 @@ import picocli.CommandLine.Mixin;
         })
 final class ClusterPromoteCommand extends MemberChangeCommand {
 
-    @Mixin private CatchUp catchUp = new CatchUp();
-
-    ClusterPromoteCommand() {
-        super("is a voter");
-    }
+    @Mixin private CatchUpOptions catchUp = new CatchUpOptions();
 
     @Override
-    ClusterMembers change(MemberEdit edit, NodeId node, OptionalLong version)
-            throws InterruptedException {
-        catchUp.await(edit, node);
-        return edit.promote(node, version);
+    Result change(KvAdmin admin, NodeId node, OptionalLong ifVersion) throws InterruptedException {
+        catchUp.await(admin, node, this);
+        return new Result("is a voter", admin.promote(node, ifVersion));
     }
 }

@@ -1,7 +1,7 @@
 package io.quorate.cli.cluster;
 
 import io.quorate.api.NodeId;
-import io.quorate.kv.client.ClusterMembers;
+import io.quorate.kv.client.KvAdmin;
 import java.util.OptionalLong;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -13,30 +13,21 @@ import picocli.CommandLine.Mixin;
             "Removes a member; it may be the leader.",
             "Stop its process afterwards. Never use its number again."
         },
-        mixinStandardHelpOptions = true,
-        footerHeading = "%nExamples:%n",
         footer = {
             "  quorate cluster remove 1",
             "  quorate cluster remove 1 --if-version 12 --json"
         })
 final class ClusterRemoveCommand extends MemberChangeCommand {
 
-    @Mixin private Forced forced = new Forced();
-
-    private boolean wasMember;
-
-    ClusterRemoveCommand() {
-        super("was removed; next: stop its process");
-    }
+    @Mixin private ForceOption force = new ForceOption();
 
     @Override
-    ClusterMembers change(MemberEdit edit, NodeId node, OptionalLong version) {
-        wasMember = edit.members().membership().contains(node);
-        return edit.remove(node, version, forced);
-    }
-
-    @Override
-    String outcome() {
-        return wasMember ? super.outcome() : "is no member; nothing was changed";
+    Result change(KvAdmin admin, NodeId node, OptionalLong ifVersion) {
+        boolean wasMember = admin.members().membership().contains(node);
+        return new Result(
+                wasMember
+                        ? "was removed; next: stop its process"
+                        : "is no member; nothing was changed",
+                admin.remove(node, ifVersion, force.isSet()));
     }
 }

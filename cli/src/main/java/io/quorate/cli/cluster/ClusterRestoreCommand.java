@@ -5,31 +5,25 @@ import io.quorate.api.HostPort;
 import io.quorate.api.NodeId;
 import io.quorate.cli.backup.Backup;
 import io.quorate.cli.backup.Restoration;
-import io.quorate.cli.command.CommandRunner;
 import io.quorate.cli.command.ConfigFiles;
 import io.quorate.cli.command.ExitCode;
-import io.quorate.cli.command.Overrides;
 import io.quorate.cli.command.ProgressLine;
+import io.quorate.cli.command.SetOption;
 import io.quorate.cli.command.UsageException;
 import io.quorate.server.config.Config;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.json.Json;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /** {@code quorate cluster restore}. */
 @Command(
@@ -41,17 +35,11 @@ import picocli.CommandLine.Spec;
                     + " without it could begin with an empty state. Engine, transport and store may differ from those of the saved"
                     + " cluster; the name must differ."
         },
-        mixinStandardHelpOptions = true,
-        footerHeading = "%nExamples:%n",
         footer = {
             "  quorate cluster restore monday.backup --config new/quorate.toml",
             "  quorate cluster restore monday.backup --config new/quorate.toml --node 2 --json"
         })
-final class ClusterRestoreCommand implements Callable<Integer> {
-
-    @Spec private CommandSpec spec = CommandSpec.create();
-
-    @ParentCommand private ClusterCommandGroup cluster = new ClusterCommandGroup();
+final class ClusterRestoreCommand extends ClusterCommand {
 
     @Parameters(paramLabel = "FILE", description = "A file that 'quorate cluster backup' wrote.")
     private Path file = Path.of("");
@@ -69,21 +57,21 @@ final class ClusterRestoreCommand implements Callable<Integer> {
             description = "Only this member (default: all, if all are on this machine).")
     private @Nullable String node;
 
-    @Mixin private Overrides overrides = new Overrides();
+    @Mixin private SetOption overrides = new SetOption();
 
     @Override
     public Integer call() throws IOException {
-        PrintWriter err = spec.commandLine().getErr();
-        Config given = ConfigFiles.read(configFile, System.getenv(), overrides.all(), err);
+        Config given = ConfigFiles.read(configFile, System.getenv(), overrides.all(), err());
         List<NodeConfig> nodes = nodes(given);
-        ProgressLine checking = new ProgressLine(err, "bytes checked");
+        ProgressLine checking = new ProgressLine(err(), "bytes checked");
         long all = Files.size(file);
         Backup backup = Backup.open(file, done -> checking.update(done, all, ""));
         checking.end(all, all);
         // A mistake is found before the first node is made.
         List<Restoration> restorations =
-                nodes.stream().map(config -> restoration(config, backup)).toList();
-        ProgressLine writing = new ProgressLine(err, "bytes written");
+                UsageException.ifInvalid(
+                        () -> nodes.stream().map(each -> new Restoration(each, backup)).toList());
+        ProgressLine writing = new ProgressLine(err(), "bytes written");
         long size = backup.header().getSize();
         long whole = size * restorations.size();
         if (node == null) {
@@ -97,24 +85,17 @@ final class ClusterRestoreCommand implements Callable<Integer> {
     }
 
     private void print(BackupHeader header, List<NodeConfig> nodes, boolean isComplete) {
-        PrintWriter out = spec.commandLine().getOut();
-        if (cluster.json()) {
-            out.println(json(header, nodes));
+        if (json()) {
+            out().println(json(header, nodes));
             return;
         }
         for (NodeConfig each : nodes) {
-            out.println(
-                    "node "
-                            + each.self()
-                            + " of cluster "
-                            + each.cluster()
-                            + " begins with the state of cluster "
-                            + header.getCluster()
-                            + " as of position "
-                            + header.getPosition());
+            out().printf(
+                            "node %s of cluster %s begins with the state of cluster %s as of position %s%n",
+                            each.self(), each.cluster(), header.getCluster(), header.getPosition());
         }
         if (!isComplete) {
-            out.println("do the same for all its nodes before any of them is started");
+            out().println("do the same for all its nodes before any of them is started");
         }
     }
 
@@ -151,18 +132,6 @@ final class ClusterRestoreCommand implements Callable<Integer> {
     }
 
     private static NodeId number(Config given, String node) {
-        try {
-            return given.numbers().node(node);
-        } catch (IllegalArgumentException e) {
-            throw new UsageException(CommandRunner.message(e));
-        }
-    }
-
-    private static Restoration restoration(NodeConfig config, Backup backup) {
-        try {
-            return new Restoration(config, backup);
-        } catch (IllegalArgumentException e) {
-            throw new UsageException(CommandRunner.message(e));
-        }
+        return UsageException.ifInvalid(() -> given.numbers().node(node));
     }
 }

@@ -9,16 +9,11 @@ import io.quorate.cli.command.Table;
 import io.quorate.cli.command.UsageException;
 import io.quorate.kv.client.KvAdmin;
 import io.quorate.server.json.Json;
-import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /** {@code quorate cluster snapshot}. */
 @Command(
@@ -28,21 +23,14 @@ import picocli.CommandLine.Spec;
                     + " be deleted.",
             "Exit code 1 if one of them could not."
         },
-        mixinStandardHelpOptions = true,
-        footerHeading = "%nExamples:%n",
         footer = {"  quorate cluster snapshot", "  quorate cluster snapshot --node 2 --json"})
-final class ClusterSnapshotCommand implements Callable<Integer> {
-
-    @Spec private CommandSpec spec = CommandSpec.create();
-
-    @ParentCommand private ClusterCommandGroup cluster = new ClusterCommandGroup();
+final class ClusterSnapshotCommand extends ClusterCommand {
 
     @Option(names = "--node", paramLabel = "N", description = "Only this node (default: all).")
     private @Nullable String node;
 
     @Override
     public Integer call() {
-        PrintWriter out = spec.commandLine().getOut();
         List<Json> rows = new ArrayList<>();
         Table table = new Table("node", "snapshot at position", "");
         boolean failed = false;
@@ -50,29 +38,24 @@ final class ClusterSnapshotCommand implements Callable<Integer> {
         int left = members.size();
         for (Member member : members) {
             Json row = new Json().put("node", member.id().value());
-            try (KvAdmin admin = KvAdmin.create(cluster.endpoints().configForShare(left--))) {
+            try (KvAdmin admin = KvAdmin.create(endpoints().configForShare(left--))) {
                 long position = admin.snapshotAt(member.clientAddress());
                 table.row(member.id(), position, "");
                 rows.add(row.put("position", position));
             } catch (RuntimeException e) {
                 failed = true;
-                String why =
-                        Failure.of(e).reason(cluster.endpoints().config(), member.clientAddress());
+                String why = Failure.of(e).reason(endpoints().config(), member.clientAddress());
                 table.row(member.id(), "-", why);
                 rows.add(row.put("error", why));
             }
         }
-        if (cluster.json()) {
-            out.println(new Json().put("snapshots", rows));
-        } else {
-            table.print(out);
-        }
+        report(new Json().put("snapshots", rows), () -> table.print(out()));
         return failed ? ExitCode.FAILED : ExitCode.DONE;
     }
 
     private List<Member> chosen() {
         List<Member> members;
-        try (KvAdmin admin = cluster.endpoints().connectAdmin()) {
+        try (KvAdmin admin = endpoints().connectAdmin()) {
             members = new ArrayList<>(admin.members().membership().members());
         }
         if (node != null) {

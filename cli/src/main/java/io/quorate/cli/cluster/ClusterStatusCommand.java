@@ -9,17 +9,12 @@ import io.quorate.kv.v1.MemberHealth;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.json.Json;
 import io.quorate.server.json.StatusJson;
-import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /** {@code quorate cluster status}. */
 @Command(
@@ -27,22 +22,15 @@ import picocli.CommandLine.Spec;
         description =
                 "Shows the status of a cluster: its health, its leader, its members. Exit code"
                         + " 1 if it has no leader.",
-        mixinStandardHelpOptions = true,
-        footerHeading = "%nExamples:%n",
         footer = {
             "  quorate cluster status",
             "  quorate cluster status --endpoints localhost:50052 --json"
         })
-final class ClusterStatusCommand implements Callable<Integer> {
-
-    @Spec private CommandSpec spec = CommandSpec.create();
-
-    @ParentCommand private ClusterCommandGroup cluster = new ClusterCommandGroup();
+final class ClusterStatusCommand extends ClusterCommand {
 
     @Override
     public Integer call() {
-        PrintWriter out = spec.commandLine().getOut();
-        NodeReplies nodes = NodeReplies.ask(cluster.endpoints().config(), false);
+        NodeReplies nodes = NodeReplies.ask(endpoints().config(), false);
         if (nodes.replies().isEmpty()) {
             throw Failure.nobodyAnswers();
         }
@@ -51,17 +39,15 @@ final class ClusterStatusCommand implements Callable<Integer> {
                         .filter(entry -> entry.getValue().getLeading())
                         .max(Comparator.comparingLong(entry -> entry.getValue().getEpoch()));
         Optional<ClusterHealthReply> health = leader.flatMap(entry -> health(entry.getKey()));
-        if (cluster.json()) {
-            out.println(json(nodes, leader.map(Map.Entry::getValue), health));
-        } else {
-            StatusText.print(out, nodes, cluster.endpoints());
-        }
+        report(
+                json(nodes, leader.map(Map.Entry::getValue), health),
+                () -> StatusText.print(out(), nodes, endpoints()));
         return health.isPresent() ? ExitCode.DONE : ExitCode.FAILED;
     }
 
     /** Empty if the node has lost leadership in the meantime. */
     private Optional<ClusterHealthReply> health(String endpoint) {
-        try (KvClient client = Endpoints.create(cluster.endpoints().config().onlyAt(endpoint))) {
+        try (KvClient client = Endpoints.create(endpoints().config().onlyAt(endpoint))) {
             return Optional.of(client.clusterHealth().join());
         } catch (RuntimeException e) {
             return Optional.empty();
@@ -73,14 +59,13 @@ final class ClusterStatusCommand implements Callable<Integer> {
         List<Json> rows = new ArrayList<>();
         nodes.replies().forEach((endpoint, reply) -> rows.add(StatusJson.of(endpoint, reply)));
         List<Json> silent = new ArrayList<>();
-        nodes.failures()
-                .forEach(
-                        (endpoint, why) ->
-                                silent.add(
-                                        new Json()
-                                                .put("node", nodes.nodeAt(endpoint))
-                                                .put("endpoint", endpoint)
-                                                .put("error", why)));
+        for (Map.Entry<String, String> failure : nodes.failures().entrySet()) {
+            silent.add(
+                    new Json()
+                            .put("node", nodes.nodeAt(failure.getKey()))
+                            .put("endpoint", failure.getKey())
+                            .put("error", failure.getValue()));
+        }
         List<Json> members = new ArrayList<>();
         health.ifPresent(known -> known.getMembersList().forEach(m -> members.add(json(m))));
         StatusReply newest = EngineText.newest(nodes.replies().values());

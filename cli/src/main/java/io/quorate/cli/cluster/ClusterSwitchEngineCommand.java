@@ -1,16 +1,16 @@
 package io.quorate.cli.cluster;
 
 import io.quorate.api.NodeId;
-import io.quorate.cli.command.CommandRunner;
+import io.quorate.cli.command.Endpoints;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.OptionValues;
 import io.quorate.cli.command.UsageException;
+import io.quorate.cli.local.Deadline;
 import io.quorate.kv.client.ClusterEngine;
 import io.quorate.kv.client.KvAdmin;
 import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.json.Json;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -20,14 +20,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /** {@code quorate cluster switch-engine}. */
 @Command(
@@ -36,21 +32,15 @@ import picocli.CommandLine.Spec;
             "Changes the consensus engine of the running cluster, without a restart.",
             "Writes pause for a moment, and clients repeat them. If a member cannot run the engine, nothing changes."
         },
-        mixinStandardHelpOptions = true,
-        footerHeading = "%nExamples:%n",
         footer = {
             "  quorate cluster switch-engine paxos --dir my-cluster",
             "  quorate cluster switch-engine paxos --set quorum=simple:2,2",
             "  quorate cluster switch-engine raft --without 3 --json"
         })
-final class ClusterSwitchEngineCommand implements Callable<Integer> {
+final class ClusterSwitchEngineCommand extends ClusterCommand {
 
     private static final long PAUSE_MILLIS = 100;
     private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(2);
-
-    @Spec private CommandSpec spec = CommandSpec.create();
-
-    @ParentCommand private ClusterCommandGroup cluster = new ClusterCommandGroup();
 
     @Parameters(paramLabel = "ENGINE", description = "The next engine: raft, paxos, or a plugin's.")
     private String engine = "";
@@ -79,26 +69,18 @@ final class ClusterSwitchEngineCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        Duration patience = patience();
+        Duration timeout = OptionValues.seconds("--wait", seconds);
         Set<NodeId> gone = without.stream().map(OptionValues::node).collect(Collectors.toSet());
         if (engine.isBlank()) {
             throw new UsageException("the engine's name is empty; name one, such as paxos");
         }
-        KvClientConfig config = cluster.endpoints().config();
-        try (KvAdmin admin = cluster.endpoints().connectAdmin()) {
+        KvClientConfig config = endpoints().config();
+        try (KvAdmin admin = endpoints().connectAdmin()) {
             ClusterEngine before = admin.engine();
             ClusterEngine after = admin.changeEngine(engine, engineSettings(), gone);
-            print(before, after, awaitNodes(config, after, patience));
+            print(before, after, awaitNodes(config, after, timeout));
         }
         return ExitCode.DONE;
-    }
-
-    private Duration patience() {
-        try {
-            return seconds == 0 ? Duration.ZERO : OptionValues.seconds("--wait", seconds);
-        } catch (IllegalArgumentException e) {
-            throw new UsageException(CommandRunner.message(e));
-        }
     }
 
     /** A key may be written in full, as in a config. */
@@ -114,16 +96,10 @@ final class ClusterSwitchEngineCommand implements Callable<Integer> {
     }
 
     /** Shows each step of each node once, until all that answer have completed the change. */
-    private NodeReplies awaitNodes(KvClientConfig config, ClusterEngine after, Duration patience)
+    private NodeReplies awaitNodes(KvClientConfig config, ClusterEngine after, Duration timeout)
             throws InterruptedException {
-        KvClientConfig brief =
-                new KvClientConfig(
-                        config.endpoints(),
-                        STATUS_TIMEOUT,
-                        config.followLeader(),
-                        config.protocol(),
-                        config.security());
-        long begun = System.nanoTime();
+        KvClientConfig brief = Endpoints.withTimeout(config, STATUS_TIMEOUT);
+        Deadline deadline = Deadline.after(timeout);
         Set<String> shown = new HashSet<>();
         while (true) {
             NodeReplies nodes = NodeReplies.ask(brief, false);
@@ -131,11 +107,10 @@ final class ClusterSwitchEngineCommand implements Callable<Integer> {
                     nodes.replies().values().stream()
                             .flatMap(node -> EngineText.progress(node, after.generation()).stream())
                             .toList();
-            steps.stream().filter(shown::add).forEach(spec.commandLine().getErr()::println);
-            if (steps.isEmpty() || System.nanoTime() - begun >= patience.toNanos()) {
+            steps.stream().filter(shown::add).forEach(err()::println);
+            if (steps.isEmpty() || !deadline.pause(PAUSE_MILLIS)) {
                 return nodes;
             }
-            Thread.sleep(PAUSE_MILLIS);
         }
     }
 
@@ -151,34 +126,31 @@ final class ClusterSwitchEngineCommand implements Callable<Integer> {
     }
 
     private void print(ClusterEngine before, ClusterEngine after, NodeReplies nodes) {
-        PrintWriter out = spec.commandLine().getOut();
         boolean changed = after.generation() != before.generation();
         List<Integer> pending = pending(nodes.replies().values(), after.generation());
-        if (cluster.json()) {
-            out.println(
-                    new Json()
-                            .put("changed", changed)
-                            .put("previousEngine", before.name())
-                            .put("engine", after.name())
-                            .put("generation", after.generation())
-                            .put("position", after.start())
-                            .put("pending", pending));
+        if (json()) {
+            out().println(
+                            new Json()
+                                    .put("changed", changed)
+                                    .put("previousEngine", before.name())
+                                    .put("engine", after.name())
+                                    .put("generation", after.generation())
+                                    .put("position", after.start())
+                                    .put("pending", pending));
             return;
         }
-        out.println(
-                (changed
-                                ? "switched from " + before.name() + " to "
-                                : "nothing to do: the engine is ")
-                        + after.name()
-                        + ", generation "
-                        + after.generation()
-                        + (changed ? "" : "; --set changes its settings"));
-        pending.forEach(
-                node ->
-                        out.println(
-                                "node "
-                                        + node
-                                        + " has not confirmed it yet; it follows by itself when it runs"));
-        EngineText.configNote(nodes.replies().values(), after.name()).ifPresent(out::println);
+        String engine = after.name() + ", generation " + after.generation();
+        out().println(
+                        changed
+                                ? "switched from " + before.name() + " to " + engine
+                                : "nothing to do: the engine is "
+                                        + engine
+                                        + "; --set changes its settings");
+        for (int node : pending) {
+            out().printf(
+                            "node %s has not confirmed it yet; it follows by itself when it runs%n",
+                            node);
+        }
+        EngineText.configNote(nodes.replies().values(), after.name()).ifPresent(out()::println);
     }
 }

@@ -43,10 +43,8 @@ final class EngineText {
                             "runs " + node.getEngine() + ", and takes its first snapshot";
                     default ->
                             node.getGeneration() < generation
-                                    ? "still runs "
-                                            + node.getEngine()
-                                            + ", generation "
-                                            + node.getGeneration()
+                                    ? "still runs %s, generation %s"
+                                            .formatted(node.getEngine(), node.getGeneration())
                                     : "";
                 };
         return activity.isEmpty()
@@ -56,16 +54,14 @@ final class EngineText {
 
     /** Says how to make the configs agree with the data, if they do not. */
     static Optional<String> configNote(Collection<StatusReply> nodes, String engine) {
-        return nodes.stream()
-                .map(StatusReply::getConfiguredEngine)
-                .filter(name -> !name.isEmpty() && !name.equals(engine))
-                .findFirst()
-                .map(
-                        name ->
-                                "the config named "
-                                        + name
-                                        + " at the start: set consensus.engine = \""
-                                        + engine
-                                        + "\" there");
+        for (StatusReply node : nodes) {
+            String name = node.getConfiguredEngine();
+            if (!name.isEmpty() && !name.equals(engine)) {
+                return Optional.of(
+                        "the config named %s at the start: set consensus.engine = \"%s\" there"
+                                .formatted(name, engine));
+            }
+        }
+        return Optional.empty();
     }
 }

@@ -1,51 +1,76 @@
 package io.quorate.cli.cluster;
 
 import io.quorate.api.NodeId;
+import io.quorate.cli.command.CommandRunner;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.OptionValues;
+import io.quorate.cli.command.UsageException;
 import io.quorate.kv.client.ClusterMembers;
+import io.quorate.kv.client.KvAdmin;
+import io.quorate.kv.client.KvClientConfig;
+import java.util.List;
 import java.util.OptionalLong;
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
-/** A command that changes one existing member. */
-abstract class MemberChangeCommand implements Callable<Integer> {
+/** A command that changes the membership for one node, and prints the new membership. */
+abstract class MemberChangeCommand extends ClusterCommand {
 
-    @Spec private CommandSpec spec = CommandSpec.create();
-
-    @ParentCommand private ClusterCommandGroup cluster = new ClusterCommandGroup();
-
-    @Parameters(paramLabel = "NODE", description = "The number of the member.")
+    @Parameters(paramLabel = "NODE", description = "The number of the node.")
     private String node = "";
 
-    @Mixin private IfVersion ifVersion = new IfVersion();
+    @Option(
+            names = "--if-version",
+            paramLabel = "V",
+            description = "Only if the membership has this version, as 'cluster members' shows it.")
+    private @Nullable Long ifVersion;
 
-    /** The role of the node after the change, as the end of a sentence. */
-    private final String outcome;
+    /**
+     * The result of a change.
+     *
+     * @param outcome the end of a sentence that begins with the node, such as {@code is a voter}
+     * @param members the membership after the change
+     */
+    record Result(String outcome, ClusterMembers members) {}
 
-    MemberChangeCommand(String outcome) {
-        this.outcome = outcome;
-    }
+    /** Checks the command's own options, before any node is called. */
+    void validate() {}
 
-    String outcome() {
-        return outcome;
-    }
-
-    /** Makes the change; returns the members after it. */
-    abstract ClusterMembers change(MemberEdit edit, NodeId node, OptionalLong version)
+    abstract Result change(KvAdmin admin, NodeId node, OptionalLong ifVersion)
             throws InterruptedException;
 
     @Override
     public final Integer call() throws InterruptedException {
         NodeId id = OptionValues.node(node);
-        try (MemberEdit edit = new MemberEdit(spec, cluster)) {
-            ClusterMembers members = change(edit, id, ifVersion.version());
-            edit.done("node " + id + " " + outcome(), members);
+        validate();
+        Result result;
+        try (KvAdmin admin = endpoints().connectAdmin()) {
+            result =
+                    change(
+                            admin,
+                            id,
+                            ifVersion == null ? OptionalLong.empty() : OptionalLong.of(ifVersion));
+        } catch (IllegalArgumentException e) {
+            // The change does not fit the current membership.
+            throw new UsageException(CommandRunner.message(e));
         }
+        if (result.members().membership().voters().size() == 2) {
+            err().println("warning: there are two voters: the loss of either stops both");
+        }
+        if (!json()) {
+            printHint("node " + id + " " + result.outcome());
+        }
+        report(
+                MembersText.json(result.members()),
+                () -> MembersText.print(out(), result.members()));
         return ExitCode.DONE;
+    }
+
+    /** Rejects a client address that no client could call. It may be empty. */
+    static void requireEndpoint(String address) {
+        if (!address.isEmpty()) {
+            UsageException.ifInvalid(() -> KvClientConfig.of(List.of(address)));
+        }
     }
 }

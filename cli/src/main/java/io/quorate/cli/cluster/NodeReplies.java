@@ -2,15 +2,21 @@ package io.quorate.cli.cluster;
 
 import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.health.ClusterVerdict;
+import io.quorate.kv.health.NodeHealth;
 import io.quorate.kv.v1.MemberStatus;
 import io.quorate.kv.v1.StatusReply;
+import io.quorate.server.config.DeploymentMode;
+import io.quorate.server.json.Json;
 import io.quorate.server.json.StoppedNodes;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
@@ -36,7 +42,7 @@ public record NodeReplies(TreeMap<String, StatusReply> replies, TreeMap<String, 
      * The addresses of members that have not answered. One that has may be known to the others
      * under a name that means nothing here.
      */
-    Set<String> furtherMembers() {
+    Set<String> missingMembers() {
         Set<String> addresses = new TreeSet<>();
         for (StatusReply reply : replies.values()) {
             for (MemberStatus member : reply.getMembersList()) {
@@ -59,7 +65,7 @@ public record NodeReplies(TreeMap<String, StatusReply> replies, TreeMap<String, 
         replies.forEach(
                 (endpoint, reply) -> {
                     String name =
-                            reply.getMode().equals("standalone")
+                            reply.getMode().equals(DeploymentMode.STANDALONE.word())
                                     ? reply.getCluster() + " at " + endpoint
                                     : reply.getCluster();
                     clusters.computeIfAbsent(name, each -> new TreeMap<>()).put(endpoint, reply);
@@ -80,6 +86,16 @@ public record NodeReplies(TreeMap<String, StatusReply> replies, TreeMap<String, 
                 .orElse(0);
     }
 
+    /** A JSON object for each endpoint: those with a reply first, then those with an error. */
+    List<Json> toJson(BiFunction<String, StatusReply, Json> ofReply) {
+        List<Json> rows = new ArrayList<>();
+        replies.forEach((endpoint, reply) -> rows.add(ofReply.apply(endpoint, reply)));
+        failures.forEach(
+                (endpoint, why) ->
+                        rows.add(new Json().put("endpoint", endpoint).put("error", why)));
+        return rows;
+    }
+
     /** The verdict on the cluster, from the status of its nodes. */
     public ClusterVerdict verdict() {
         return ClusterVerdict.of(replies.values(), Instant.now());
@@ -87,7 +103,7 @@ public record NodeReplies(TreeMap<String, StatusReply> replies, TreeMap<String, 
 
     /** Whether any node answers and takes part. */
     public boolean isAnyUp() {
-        return !replies.values().stream().allMatch(StoppedNodes::include);
+        return !replies.values().stream().allMatch(reply -> NodeHealth.of(reply).isStopped());
     }
 
     void add(String endpoint, StatusReply answer) {

@@ -5,7 +5,8 @@ import io.quorate.cli.command.EndedByShutdown;
 import io.quorate.cli.command.Endpoints;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.Failure;
-import io.quorate.cli.command.StandardOutput;
+import io.quorate.cli.command.JsonCommand;
+import io.quorate.cli.command.Terminal;
 import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.health.ClusterVerdict;
 import io.quorate.kv.v1.StatusReply;
@@ -13,18 +14,14 @@ import io.quorate.server.json.Json;
 import io.quorate.server.json.StatusJson;
 import io.quorate.server.json.VerdictJson;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code quorate status}. */
 @Command(
@@ -33,24 +30,20 @@ import picocli.CommandLine.Spec;
             "Shows how a cluster is: first a verdict, then its nodes.",
             "Exit code 1 if none of them is up, and 6 if none answers."
         },
-        mixinStandardHelpOptions = true,
-        footerHeading = "%nExamples:%n",
         footer = {
             "  quorate status",
             "  quorate status --watch",
             "  quorate status --links",
             "  quorate status --endpoints localhost:50051 --digest --json"
         })
-public final class StatusCommand implements Callable<Integer> {
+public final class StatusCommand extends JsonCommand {
 
     private static final long WATCH_MILLIS = 2_000;
 
     /** After this time, a node without an answer is shown as hanging. */
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private static final String CLEARED = "\u001B[H\u001B[2J\u001B[3J";
-
-    @Spec private CommandSpec spec = CommandSpec.create();
 
     @Mixin private Endpoints endpoints = new Endpoints();
 
@@ -63,22 +56,18 @@ public final class StatusCommand implements Callable<Integer> {
     @Option(names = "--links", description = "Also shows each node's links to the others.")
     private boolean links;
 
-    @Option(names = "--json", description = "Prints one JSON object.")
-    private boolean json;
-
     @Override
     public Integer call() throws IOException {
         if (!watch) {
             return show("");
         }
-        PrintWriter out = spec.commandLine().getOut();
-        boolean isTerminal = out instanceof StandardOutput output && output.isTerminal();
+        boolean isTerminal = Terminal.isTerminal(out());
         try {
             return EndedByShutdown.run(
                     () -> {
-                        while (!out.checkError()) {
-                            endpoints.beginAgain();
-                            show(isTerminal && !json ? CLEARED : "");
+                        while (!out().checkError()) {
+                            endpoints.restartTimeout();
+                            show(isTerminal && !json() ? CLEARED : "");
                             Thread.sleep(WATCH_MILLIS);
                         }
                         return ExitCode.DONE;
@@ -94,21 +83,20 @@ public final class StatusCommand implements Callable<Integer> {
      * @param begin printed before the status
      */
     private int show(String begin) {
-        PrintWriter out = spec.commandLine().getOut();
-        KvClientConfig config = digest ? endpoints.config() : endpoints.config(PATIENCE);
+        KvClientConfig config = digest ? endpoints.config() : endpoints.config(TIMEOUT);
         NodeReplies nodes = NodeReplies.ask(config, digest);
         if (nodes.replies().isEmpty() && !watch) {
             return CommandRunner.failed(
-                    Failure.nobodyAnswers(), spec.commandLine(), json ? json(nodes) : new Json());
+                    Failure.nobodyAnswers(), spec.commandLine(), json() ? json(nodes) : new Json());
         }
-        out.print(begin);
-        if (json) {
-            out.println(json(nodes));
+        out().print(begin);
+        if (json()) {
+            out().println(json(nodes));
         } else {
-            StatusText.print(out, nodes, endpoints);
+            StatusText.print(out(), nodes, endpoints);
             if (links) {
-                out.println();
-                LinkTable.print(out, nodes.replies().values());
+                out().println();
+                LinkTable.print(out(), nodes.replies().values());
             }
         }
         return nodes.isAnyUp() ? ExitCode.DONE : ExitCode.FAILED;
@@ -132,12 +120,6 @@ public final class StatusCommand implements Callable<Integer> {
     }
 
     private Json json(NodeReplies nodes) {
-        List<Json> rows = new ArrayList<>();
-        nodes.replies().forEach((endpoint, reply) -> rows.add(StatusJson.of(endpoint, reply)));
-        nodes.failures()
-                .forEach(
-                        (endpoint, why) ->
-                                rows.add(new Json().put("endpoint", endpoint).put("error", why)));
-        return verdicts(nodes.clusters()).put("nodes", rows);
+        return verdicts(nodes.clusters()).put("nodes", nodes.toJson(StatusJson::of));
     }
 }

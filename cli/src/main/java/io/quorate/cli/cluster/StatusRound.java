@@ -1,5 +1,6 @@
 package io.quorate.cli.cluster;
 
+import io.quorate.cli.command.DaemonThreads;
 import io.quorate.cli.command.Failure;
 import io.quorate.cli.command.SharedTimeout;
 import io.quorate.kv.client.KvClient;
@@ -14,6 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -23,6 +25,8 @@ final class StatusRound implements AutoCloseable {
 
     /** Replies that are older when the last node is given up are renewed, within as long again. */
     private static final Duration FRESH = Duration.ofSeconds(1);
+
+    private static final Executor DIAGNOSES = DaemonThreads.named("diagnose");
 
     private final KvClientConfig config;
     private final boolean digest;
@@ -51,7 +55,7 @@ final class StatusRound implements AutoCloseable {
             next = unasked();
         }
         NodeReplies nodes = known();
-        Set<String> missed = nodes.furtherMembers();
+        Set<String> missed = nodes.missingMembers();
         missed.addAll(config.endpoints());
         nodes.failures().keySet().retainAll(missed);
         if (!digest && !nodes.failures().isEmpty() && System.nanoTime() - begin > FRESH.toNanos()) {
@@ -67,7 +71,7 @@ final class StatusRound implements AutoCloseable {
     private CompletableFuture<Consumer<NodeReplies>> ask(String endpoint) {
         return status(endpoint, this::left)
                 .<Consumer<NodeReplies>>thenApply(reply -> nodes -> nodes.add(endpoint, reply))
-                .exceptionallyAsync(failure -> explained(endpoint, failure), StatusRound::runApart);
+                .exceptionallyAsync(failure -> explained(endpoint, failure), DIAGNOSES);
     }
 
     private CompletableFuture<StatusReply> status(String endpoint, Supplier<Duration> timeout) {
@@ -86,18 +90,12 @@ final class StatusRound implements AutoCloseable {
         return nodes -> nodes.failures().put(endpoint, reason);
     }
 
-    private static void runApart(Runnable task) {
-        Thread thread = new Thread(task, "explain");
-        thread.setDaemon(true);
-        thread.start();
-    }
-
     private CompletableFuture<Void> allEnded() {
         return CompletableFuture.allOf(asked.values().toArray(new CompletableFuture<?>[0]));
     }
 
     private Set<String> unasked() {
-        Set<String> further = known().furtherMembers();
+        Set<String> further = known().missingMembers();
         further.removeAll(asked.keySet());
         return further;
     }

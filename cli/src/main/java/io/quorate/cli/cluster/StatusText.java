@@ -1,6 +1,5 @@
 package io.quorate.cli.cluster;
 
-import io.quorate.api.Bytes;
 import io.quorate.cli.command.Amount;
 import io.quorate.cli.command.Colour;
 import io.quorate.cli.command.Endpoints;
@@ -11,6 +10,7 @@ import io.quorate.kv.health.ClusterVerdict;
 import io.quorate.kv.health.NodeVerdict;
 import io.quorate.kv.protocol.KvProtocol;
 import io.quorate.kv.v1.FrontEndStatus;
+import io.quorate.kv.v1.MemberStatus;
 import io.quorate.kv.v1.StatusReply;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -18,11 +18,12 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 
 /** A cluster for people: its verdict, then its nodes by their numbers. Fits into 80 columns. */
 final class StatusText {
@@ -40,13 +41,12 @@ final class StatusText {
     StatusText(Map<String, StatusReply> replies, Instant now) {
         this.verdict = ClusterVerdict.of(replies.values(), now);
         this.now = now;
-        replies.forEach(
-                (endpoint, reply) -> {
-                    reply.getMembersList()
-                            .forEach(
-                                    each -> addresses.put(each.getNode(), each.getClientAddress()));
-                    this.replies.put(reply.getNode(), reply);
-                });
+        for (StatusReply reply : replies.values()) {
+            for (MemberStatus member : reply.getMembersList()) {
+                addresses.put(member.getNode(), member.getClientAddress());
+            }
+            this.replies.put(reply.getNode(), reply);
+        }
         replies.forEach((endpoint, reply) -> addresses.put(reply.getNode(), endpoint));
     }
 
@@ -64,15 +64,13 @@ final class StatusText {
         if (clusters.isEmpty()) {
             out.println(ClusterVerdict.of(List.of(), now).text(Instant::toString));
         }
-        nodes.failures()
-                .forEach(
-                        (endpoint, why) -> {
-                            if (nodes.nodeAt(endpoint) == 0) {
-                                out.println(why);
-                            }
-                        });
+        for (Map.Entry<String, String> failure : nodes.failures().entrySet()) {
+            if (nodes.nodeAt(failure.getKey()) == 0) {
+                out.println(failure.getValue());
+            }
+        }
         if (clusters.size() == 1) {
-            advice(nodes, endpoints::restartCommand, endpoints.again())
+            advice(nodes, endpoints.target()::canRestart, endpoints.again())
                     .ifPresent(line -> out.println(TypedName.in(line)));
         }
     }
@@ -80,21 +78,21 @@ final class StatusText {
     /**
      * The command that helps; empty if all is well.
      *
-     * @param restart the command that starts a node again, if one is known
+     * @param canRestart whether {@code quorate up} can restart a node
      * @param again the options that name the cluster
      */
-    static Optional<String> advice(
-            NodeReplies nodes, IntFunction<Optional<String>> restart, String again) {
+    static Optional<String> advice(NodeReplies nodes, IntPredicate canRestart, String again) {
         ClusterVerdict verdict = nodes.verdict();
         if (verdict.state() == ClusterVerdict.State.HEALTHY) {
             return Optional.empty();
         }
-        return verdict.nodes().stream()
-                .filter(node -> node.condition() == NodeVerdict.Condition.DOWN)
-                .flatMap(node -> restart.apply(node.node()).stream())
-                .findFirst()
-                .map(command -> "start what is down: " + command)
-                .or(() -> Optional.of("see why: quorate cluster explain" + again));
+        boolean upHelps =
+                verdict.nodes().stream()
+                        .filter(node -> node.condition() == NodeVerdict.Condition.DOWN)
+                        .anyMatch(node -> canRestart.test(node.node()));
+        return Optional.of(
+                (upHelps ? "start what is down: quorate up" : "see why: quorate cluster explain")
+                        + again);
     }
 
     private void print(PrintWriter out) {
@@ -214,7 +212,7 @@ final class StatusText {
     }
 
     private static String digest(StatusReply reply) {
-        String hex = Bytes.copyOf(reply.getDigest().toByteArray()).toHex();
+        String hex = HexFormat.of().formatHex(reply.getDigest().toByteArray());
         return hex.isEmpty() ? UNKNOWN : hex.substring(0, 12);
     }
 }

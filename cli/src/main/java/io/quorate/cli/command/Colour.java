@@ -22,10 +22,8 @@ public enum Colour {
     }
 
     private static boolean areShown(PrintWriter out) {
-        String wish = System.getenv().getOrDefault("NO_COLOR", "");
-        return out instanceof StandardOutput output
-                && output.isTerminal()
-                && wish.isEmpty()
+        return Terminal.isTerminal(out)
+                && System.getenv().getOrDefault("NO_COLOR", "").isEmpty()
                 && !"dumb".equals(System.getenv("TERM"));
     }
 }

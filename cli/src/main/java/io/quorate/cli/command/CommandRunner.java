@@ -81,7 +81,7 @@ public final class CommandRunner {
         }
         CommandSpec spec = command.getCommandSpec();
         String help = "; see '" + spec.qualifiedName() + " --help'";
-        Failure failure = new Failure(ExitCode.USAGE, Failure.USAGE, said(mistake) + help);
+        Failure failure = Failure.usage(said(mistake) + help);
         tell(failure, command, CommonOptions.asksForJson(spec, words), new Json());
         similar(mistake)
                 .ifPresentOrElse(
@@ -130,11 +130,14 @@ public final class CommandRunner {
         }
         CommandSpec spec = command.getCommandSpec();
         Failure failure = Failure.of(thrown);
-        Failure told =
-                failure.isSilence()
-                        ? Endpoints.of(spec).map(failure::explained).orElseGet(failure::plain)
-                        : failure.plain();
-        tell(told, command, CommonOptions.isSet(spec, CommonOptions.JSON), known);
+        if (failure.unanswered()) {
+            failure =
+                    Endpoints.of(spec)
+                            .map(Endpoints::diagnose)
+                            .map(failure::withMessage)
+                            .orElse(failure);
+        }
+        tell(failure, command, CommonOptions.isSet(spec, CommonOptions.JSON), known);
         if (CommonOptions.isSet(spec, CommonOptions.VERBOSE)) {
             thrown.printStackTrace(command.getErr());
         }
@@ -143,7 +146,7 @@ public final class CommandRunner {
 
     /** Prints a failure for people, and for programs that read JSON. */
     private static void tell(Failure failure, CommandLine command, boolean json, Json known) {
-        Failure typed = failure.saying(TypedName.in(failure.message()));
+        Failure typed = failure.withMessage(TypedName.in(failure.message()));
         command.getErr().println("quorate: " + typed.message());
         if (json) {
             command.getOut().println(known.put("error", typed.json()));
@@ -171,7 +174,7 @@ public final class CommandRunner {
     }
 
     /** A failure without the exceptions that futures wrap around it. */
-    static Throwable cause(Throwable failure) {
+    public static Throwable cause(Throwable failure) {
         Throwable cause = failure;
         while (cause instanceof CompletionException && cause.getCause() != null) {
             cause = cause.getCause();
@@ -197,7 +200,7 @@ public final class CommandRunner {
             return "no such file or folder";
         }
         if (failure instanceof FileAlreadyExistsException) {
-            return "there is such a file already";
+            return "the file exists already";
         }
         return failure instanceof DirectoryNotEmptyException
                 ? "the folder is not empty"

@@ -2,6 +2,7 @@ package io.quorate.cli.command;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -29,6 +30,11 @@ final class CommonOptions {
     /** Adds them to a command and all below it, unless it has options with these names. */
     static void addTo(CommandLine command) {
         CommandSpec spec = command.getCommandSpec();
+        // A command that is a method declares these itself: picocli expects them before its others.
+        if (Stream.of("-h", "--help", "-V", "--version")
+                .allMatch(name -> spec.findOption(name) == null)) {
+            spec.mixinStandardHelpOptions(true);
+        }
         if (spec.findOption(VERBOSE) == null) {
             spec.addOption(
                     OptionSpec.builder(VERBOSE)

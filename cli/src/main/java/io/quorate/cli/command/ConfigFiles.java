@@ -32,20 +32,13 @@ public final class ConfigFiles {
             List<String> sets,
             PrintWriter err) {
         Config config = new ConfigReader().read(file, environment, sets);
-        config.warnings().forEach(warning -> err.println("warning: " + warning));
+        printWarnings(config.warnings(), err);
         refuse(config.mistakes());
         return config;
     }
 
-    /**
-     * Prints the warnings of a config, and returns if it has no mistakes and names only files which
-     * this node can use.
-     *
-     * @throws UsageException with all mistakes, a line each
-     */
-    public static void refuse(Config config, NodeId node, PrintWriter err) {
-        config.warnings().forEach(warning -> err.println("warning: " + warning));
-        refuse(mistakes(config, List.of(node)));
+    public static void printWarnings(List<String> warnings, PrintWriter to) {
+        warnings.forEach(warning -> to.println("warning: " + warning));
     }
 
     /**
@@ -54,11 +47,7 @@ public final class ConfigFiles {
      * @throws UsageException if it has no such node
      */
     public static NodeConfig nodeConfig(Config config, NodeId node) {
-        try {
-            return NodeConfigs.of(config, node);
-        } catch (IllegalArgumentException e) {
-            throw new UsageException(CommandRunner.message(e));
-        }
+        return UsageException.ifInvalid(() -> NodeConfigs.of(config, node));
     }
 
     /** The mistakes in a config, and in the files that it names for these nodes. */
@@ -75,10 +64,8 @@ public final class ConfigFiles {
      */
     public static void refuse(List<Mistake> mistakes) {
         if (!mistakes.isEmpty()) {
-            StringBuilder message = new StringBuilder();
-            int count = mistakes.size();
-            message.append(count).append(count == 1 ? " mistake" : " mistakes");
-            message.append(" in the config:");
+            StringBuilder message =
+                    new StringBuilder(Amount.of(mistakes.size(), "mistakes") + " in the config:");
             for (Mistake mistake : mistakes) {
                 message.append(System.lineSeparator()).append("  ").append(mistake);
             }

@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 /** Lets a task clean up when the process has to end. */
 public final class EndedByShutdown {
 
-    private static final long PATIENCE_SECONDS = 20;
+    private static final long TIMEOUT_SECONDS = 20;
 
     private EndedByShutdown() {}
 
@@ -41,7 +41,7 @@ public final class EndedByShutdown {
 
     private static void await(CountDownLatch ended) {
         try {
-            ended.await(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            ended.await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -20,7 +20,7 @@ public final class ExitCode {
     public static final int STOPPED = 4;
 
     /** A node cannot continue until an operator has acted: a restart would end in the same way. */
-    public static final int NEEDS_CARE = 5;
+    public static final int NEEDS_OPERATOR = 5;
 
     /** The cluster did not answer. Nothing was changed. */
     public static final int UNANSWERED = 6;

@@ -14,28 +14,15 @@ import java.util.regex.Pattern;
 /**
  * The reason why a command failed.
  *
- * @param exit its exit code
- * @param code the kind of failure, as a word for programs
- * @param message the problem and the way out
+ * @param exit the exit code
+ * @param code the error code in the JSON output
+ * @param message the problem, and how to fix it
+ * @param unanswered whether no node has answered at all
  */
-public record Failure(int exit, String code, String message) {
+public record Failure(int exit, String code, String message, boolean unanswered) {
 
-    /** The code of a command that cannot be done as it was typed. */
-    public static final String USAGE = KvErrorCode.INVALID + "USAGE";
-
-    private static final String FAILED = "FAILED";
-
-    /** Matches the message of a client without any answer; it may name the node, or the call. */
-    private static final Pattern SILENCE =
-            Pattern.compile(
-                    "(no session was opened: |\\S+: )?" + KvFailure.NO_ANSWER + " \\(.*",
-                    Pattern.DOTALL);
-
-    private static final Pattern LIBRARY =
-            Pattern.compile(KvFailure.NO_ANSWER + " \\(.*\\)", Pattern.DOTALL);
-
-    /** Another time or another node may do it. */
-    private static final Set<String> PASSING =
+    /** Errors after which a retry, perhaps at another node, may succeed. */
+    private static final Set<String> TRANSIENT =
             Set.of(
                     KvErrorCode.NOT_LEADER,
                     KvErrorCode.NO_QUORUM,
@@ -44,61 +31,51 @@ public record Failure(int exit, String code, String message) {
                     KvErrorCode.UNAVAILABLE,
                     KvErrorCode.DEADLINE_EXCEEDED);
 
-    /** The failure for an exception. */
+    /** The network library's diagnostics in a message. They are hidden unless --verbose is set. */
+    private static final Pattern NETWORK_DETAIL =
+            Pattern.compile("(?<=" + KvFailure.NO_ANSWER + ") \\(.*\\)", Pattern.DOTALL);
+
+    /** Classifies an exception by its type and error code. */
     public static Failure of(Throwable thrown) {
         Throwable cause = CommandRunner.cause(thrown);
-        String message = CommandRunner.message(cause);
+        String message = NETWORK_DETAIL.matcher(CommandRunner.message(cause)).replaceAll("");
         if (cause instanceof UsageException || isInvalid(cause)) {
-            return new Failure(ExitCode.USAGE, USAGE, message);
+            return usage(message);
         }
         if (cause instanceof OutcomeUnknownException) {
-            return new Failure(ExitCode.UNKNOWN, KvErrorCode.OUTCOME_UNKNOWN, message);
+            return new Failure(ExitCode.UNKNOWN, KvErrorCode.OUTCOME_UNKNOWN, message, false);
         }
-        if (cause instanceof KvClientException refusal) {
-            boolean passes = PASSING.contains(refusal.code());
-            return new Failure(
-                    passes ? ExitCode.UNANSWERED : ExitCode.FAILED, refusal.code(), message);
+        if (cause instanceof KvClientException error) {
+            int exit = TRANSIENT.contains(error.code()) ? ExitCode.UNANSWERED : ExitCode.FAILED;
+            return new Failure(exit, error.code(), message, error.isUnanswered());
         }
-        return new Failure(ExitCode.FAILED, FAILED, message);
+        return new Failure(ExitCode.FAILED, "FAILED", message, false);
     }
 
-    /** Whether the request itself was wrong, even if only the node detects it. */
+    static Failure usage(String message) {
+        return new Failure(ExitCode.USAGE, KvErrorCode.INVALID + "USAGE", message, false);
+    }
+
     private static boolean isInvalid(Throwable cause) {
         return cause instanceof ConsensusException consensus
                 && consensus.error() instanceof ConsensusError.Invalid;
     }
 
-    /** The failure of a command that has asked all nodes, and got no answer. */
+    /** The exception for a command that has called every node without an answer. */
     public static KvClientException nobodyAnswers() {
-        return new KvClientException(
-                KvErrorCode.UNAVAILABLE, KvFailure.NO_ANSWER + " (none of them did)");
+        return new KvClientException(KvErrorCode.UNAVAILABLE, "no node answered", true);
     }
 
-    /** Whether no node said anything. */
-    public boolean isSilence() {
-        return SILENCE.matcher(message).matches();
-    }
-
-    /** The same without the text of a library about a node that did not answer. */
-    Failure plain() {
-        return saying(LIBRARY.matcher(message).replaceAll(KvFailure.NO_ANSWER));
-    }
-
-    /** The same with the reasons why the nodes did not answer. */
-    Failure explained(Endpoints asked) {
-        return saying(Silence.explained(asked.used(), asked.startCommand(), asked.again()));
-    }
-
-    /** The reason why a node of a cluster did not answer. */
+    /** Why a call to one node failed. If the node did not answer, this probes its port. */
     public String reason(KvClientConfig config, String endpoint) {
-        return isSilence() ? Silence.reason(config.onlyAt(endpoint)) : plain().message();
+        return unanswered ? new ConnectionDiagnosis(config.onlyAt(endpoint)).reason() : message;
     }
 
-    Failure saying(String other) {
-        return new Failure(exit, code, other);
+    Failure withMessage(String other) {
+        return new Failure(exit, code, other, unanswered);
     }
 
-    /** The object that {@code --json} prints for it. */
+    /** The {@code error} object of the JSON output. */
     public Json json() {
         return new Json().put("code", code).put("message", message);
     }

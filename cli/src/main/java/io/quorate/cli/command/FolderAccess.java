@@ -42,7 +42,7 @@ final class FolderAccess {
      */
     static FolderAccess of(Path directory) {
         ClusterFolder folder = new ClusterFolder(directory);
-        if (!folder.isMade()) {
+        if (!folder.hasConfig()) {
             throw new UsageException("there is no cluster in " + folder.path());
         }
         return new FolderAccess(folder);
@@ -55,7 +55,7 @@ final class FolderAccess {
      * @throws UsageException if it cannot be read, or belongs to another user, who could have
      *     created it to receive this user's tokens
      */
-    static Optional<FolderAccess> atHand(ClusterFolder folder) {
+    static Optional<FolderAccess> defaultFolder(ClusterFolder folder) {
         if (Files.notExists(folder.config())) {
             return Optional.empty();
         }
@@ -78,7 +78,7 @@ final class FolderAccess {
     }
 
     /** Whether 'quorate up' has started a node on this machine, and its process is gone. */
-    boolean hasEnded(NodeId node) {
+    boolean hasExited(NodeId node) {
         try {
             return Files.exists(folder.log(node)) && folder.process(node).isEmpty();
         } catch (IOException e) {
@@ -88,6 +88,10 @@ final class FolderAccess {
 
     String cluster() {
         return value("cluster.name");
+    }
+
+    Path configFile() {
+        return folder.config();
     }
 
     Path path() {

@@ -48,6 +48,9 @@ public final class HelpText {
         UsageMessageSpec usage = command.getCommandSpec().usageMessage();
         usage.abbreviateSynopsis(true);
         usage.commandListHeading("%nCommands:%n");
+        if (usage.footerHeading().isEmpty() && usage.footer().length > 0) {
+            usage.footerHeading(usage.footer().length == 1 ? "%nExample:%n" : "%nExamples:%n");
+        }
         if (command.getCommandSpec().positionalParameters().isEmpty()) {
             usage.optionListHeading("%n");
         } else {
@@ -114,7 +117,7 @@ public final class HelpText {
 
     private static boolean isOfConnection(OptionSpec option) {
         return option.userObject() instanceof Field field
-                && field.getDeclaringClass().equals(Endpoints.class);
+                && field.getDeclaringClass().equals(ConnectionOptions.class);
     }
 
     private static String group(Help help, String heading, List<OptionSpec> options) {

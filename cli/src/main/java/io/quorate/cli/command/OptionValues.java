@@ -13,32 +13,25 @@ public final class OptionValues {
     private static final double SECONDS_MAX = 86_400;
     private static final Pattern TIME = Pattern.compile("(\\d+(?:\\.\\d+)?) ?([a-z]*)");
     private static final Map<String, Integer> UNIT_MILLIS =
-            Map.of(
-                    "ms",
-                    1,
-                    "",
-                    1_000,
-                    "s",
-                    1_000,
-                    "m",
-                    60_000,
-                    "min",
-                    60_000,
-                    "h",
-                    3_600_000,
-                    "d",
-                    86_400_000);
+            Map.ofEntries(
+                    Map.entry("ms", 1),
+                    Map.entry("", 1_000),
+                    Map.entry("s", 1_000),
+                    Map.entry("m", 60_000),
+                    Map.entry("min", 60_000),
+                    Map.entry("h", 3_600_000),
+                    Map.entry("d", 86_400_000));
 
     private OptionValues() {}
 
     /**
      * A number of seconds.
      *
-     * @throws IllegalArgumentException that names the option, if it is negative or beyond a day
+     * @throws UsageException that names the option, if it is negative or beyond a day
      */
     public static Duration seconds(String option, double seconds) {
         if (!(seconds >= 0 && seconds <= SECONDS_MAX)) {
-            throw new IllegalArgumentException(
+            throw new UsageException(
                     option + " " + seconds + " is not between 0 and " + (long) SECONDS_MAX);
         }
         return Duration.ofNanos(Math.round(seconds * 1e9));
@@ -73,10 +66,6 @@ public final class OptionValues {
      * @throws UsageException if the text is not such a number
      */
     public static NodeId node(String text) {
-        try {
-            return NodeId.parse(text);
-        } catch (IllegalArgumentException e) {
-            throw new UsageException(CommandRunner.message(e));
-        }
+        return UsageException.ifInvalid(() -> NodeId.parse(text));
     }
 }

@@ -16,13 +16,13 @@ public final class SharedTimeout {
     private long begunNanos;
 
     /** Lets it run again from the next call. */
-    synchronized void beginAgain() {
+    synchronized void restart() {
         shared = true;
         running = false;
     }
 
-    /** Gives each call all of it until {@link #beginAgain}: for work of any length. */
-    synchronized void giveToEachCall() {
+    /** Gives each call all of it until {@link #restart}: for work of any length. */
+    synchronized void applyToEachCall() {
         shared = false;
         running = false;
     }

@@ -15,9 +15,6 @@ import org.jspecify.annotations.Nullable;
 /** Standard output. Takes any bytes as {@link ByteText}, and knows whether they were written. */
 public final class StandardOutput extends PrintWriter {
 
-    /** Set by the script when standard output is a terminal. */
-    private static final String TERMINAL = "quorate.terminal.output";
-
     private static final Path NOTHING = Path.of("/dev/null");
 
     /** As much as its buffer has. */
@@ -37,10 +34,6 @@ public final class StandardOutput extends PrintWriter {
 
     static StandardOutput to(FileOutputStream file) {
         return new StandardOutput(new Target(file));
-    }
-
-    public boolean isTerminal() {
-        return Boolean.getBoolean(TERMINAL);
     }
 
     /** Why something could not be written; empty if all was. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine;
+import picocli.CommandLine.ParseResult;
 
 /**
  * The commands below a command, in the order of its help. Reading the options of a class takes long
@@ -22,6 +23,15 @@ public final class Subcommands {
     public Subcommands with(String name, Class<?> command) {
         classes.put(name, command);
         return this;
+    }
+
+    /** Parses a command line, and returns the result for the innermost subcommand. */
+    public static ParseResult parse(CommandLine root, String... words) {
+        ParseResult parsed = root.parseArgs(words);
+        while (parsed.hasSubcommand()) {
+            parsed = parsed.subcommand();
+        }
+        return parsed;
     }
 
     /** Adds to a command, if it is a group, all that is below it. */

@@ -37,7 +37,7 @@ public final class Table {
      * @param spare those that may be missing, the least important first
      */
     public void print(PrintWriter out, String... spare) {
-        boolean isTerminal = out instanceof StandardOutput output && output.isTerminal();
+        boolean isTerminal = Terminal.isTerminal(out);
         print(out, isTerminal ? Terminal.columns() : Integer.MAX_VALUE, spare);
     }
 

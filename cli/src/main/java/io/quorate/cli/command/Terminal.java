@@ -1,13 +1,19 @@
 package io.quorate.cli.command;
 
-/** The terminal of this process. */
-public final class Terminal {
+import java.io.PrintWriter;
 
+/** The terminal of this process, as the launcher script describes it in system properties. */
+public final class Terminal {
     private Terminal() {}
 
-    /** Its width, which the script tells; the usual one if it is not known. */
+    /** Whether {@code out} is the standard output of this process, and that is a terminal. */
+    public static boolean isTerminal(PrintWriter out) {
+        return out instanceof StandardOutput && Boolean.getBoolean("quorate.terminal.output");
+    }
+
+    /** The width of the terminal, or 80 if it is unknown. */
     public static int columns() {
-        int told = Integer.getInteger("quorate.columns", 0);
-        return told > 0 ? told : Table.COLUMNS;
+        int columns = Integer.getInteger("quorate.columns", 0);
+        return columns > 0 ? columns : Table.COLUMNS;
     }
 }

@@ -2,10 +2,9 @@ package io.quorate.cli.demo;
 
 import io.quorate.api.EngineStatus;
 import io.quorate.api.NodeId;
-import io.quorate.api.Providers;
 import io.quorate.cli.local.Folders;
 import io.quorate.cli.local.LocalClusterConfig;
-import io.quorate.cli.tls.CertificateAuthority;
+import io.quorate.cli.local.NodeCertificates;
 import io.quorate.server.config.Config;
 import io.quorate.server.config.LogConfig;
 import io.quorate.server.config.NodeConfig;
@@ -43,7 +42,7 @@ final class DemoCluster implements AutoCloseable {
      */
     static DemoCluster of(DemoOptions options) throws IOException {
         Path directory = Files.createTempDirectory("quorate-demo-");
-        DemoCluster cluster = new DemoCluster(directory, options.protocol());
+        DemoCluster cluster = new DemoCluster(directory, options.protocol);
         try {
             cluster.configure(options);
             return cluster;
@@ -62,14 +61,14 @@ final class DemoCluster implements AutoCloseable {
         LocalClusterConfig local =
                 new LocalClusterConfig(
                         "demo",
-                        options.engine(),
-                        options.transport(),
-                        options.storage(),
-                        options.store(),
-                        options.nodes());
-        String toml = local.toml(directory, true) + (options.tls() ? tls(options) : "");
-        List<String> sets = new ArrayList<>(options.sets());
-        if (options.killLeader()) {
+                        options.engine,
+                        options.transport,
+                        options.storage,
+                        options.store,
+                        options.nodes);
+        String toml = local.toml(directory, true) + (options.tls ? tls(options) : "");
+        List<String> sets = new ArrayList<>(options.sets);
+        if (options.killLeader) {
             // The others would warn of the loss that the demo itself causes, and tells.
             sets.add(0, "log.level=error");
         }
@@ -80,35 +79,15 @@ final class DemoCluster implements AutoCloseable {
 
     /** Makes the certificates, and returns the lines of the config that name them. */
     private String tls(DemoOptions options) throws IOException {
-        if (!takesTls(options.transport())) {
+        if (!NodeCertificates.isSupportedBy(options.transport)) {
             throw new IllegalArgumentException(
-                    "transport '" + options.transport() + "' has no TLS; leave out --tls");
+                    "transport '" + options.transport + "' has no TLS; leave out --tls");
         }
-        Path folder = Files.createDirectory(directory.resolve("tls"));
-        CertificateAuthority authority =
-                new CertificateAuthority("quorate demo", Duration.ofDays(1));
-        authority.writeTo(folder.resolve("ca.crt"));
-        for (int id = 1; id <= options.nodes(); id++) {
-            authority.issue(
-                    folder.resolve(id + ".crt"),
-                    folder.resolve(id + ".key"),
-                    "quorate://demo/node/" + id,
-                    List.of("localhost", "127.0.0.1", "::1"));
-        }
-        return "[transport."
-                + options.transport()
-                + "]\ntls_certificate = "
-                + LocalClusterConfig.quoted(folder + "/{node}.crt")
-                + "\ntls_key = "
-                + LocalClusterConfig.quoted(folder + "/{node}.key")
-                + "\ntls_trust = "
-                + LocalClusterConfig.quoted(folder + "/ca.crt")
-                + "\n";
-    }
-
-    private static boolean takesTls(String transport) {
-        return Providers.transports().named(transport).settings().stream()
-                .anyMatch(setting -> setting.key().equals("tls_certificate"));
+        Path folder = directory.resolve("tls");
+        NodeCertificates.issue(
+                folder, "demo", Duration.ofDays(1), options.nodes, id -> List.of("localhost"));
+        String settings = NodeCertificates.settings(folder.toString());
+        return "[transport." + options.transport + "]\n" + settings + "\n";
     }
 
     void start(NodeId id) {

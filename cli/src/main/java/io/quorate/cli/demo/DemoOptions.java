@@ -1,37 +1,95 @@
 package io.quorate.cli.demo;
 
+import io.quorate.cli.command.ProtocolNames;
+import io.quorate.cli.command.UsageException;
+import io.quorate.kv.client.KvClientConfig;
+import io.quorate.kv.protocol.KvProtocol;
+import java.util.ArrayList;
 import java.util.List;
+import picocli.CommandLine.Option;
 
-/**
- * The options of a demo.
- *
- * @param engine the engine's name
- * @param transport the transport's name
- * @param storage the storage's name
- * @param store the store's name
- * @param workload the workload's name
- * @param nodes how many replicas
- * @param ops how many operations
- * @param killLeader whether the leader dies half-way, and comes back
- * @param protocol the name of the protocol that the clients speak
- * @param tls whether the nodes speak TLS with each other, with certificates made for this run
- * @param seed the seed of keys and values
- * @param sets overrides of config keys, {@code key=value}
- */
-public record DemoOptions(
-        String engine,
-        String transport,
-        String storage,
-        String store,
-        String workload,
-        int nodes,
-        int ops,
-        boolean killLeader,
-        String protocol,
-        boolean tls,
-        long seed,
-        List<String> sets) {
-    public DemoOptions {
-        sets = List.copyOf(sets);
+/** The options of {@code quorate demo}. */
+final class DemoOptions {
+
+    @Option(names = "--engine", description = "The consensus engine (default: ${DEFAULT-VALUE}).")
+    String engine = "raft";
+
+    @Option(
+            names = "--transport",
+            description = "The transport between replicas (default: ${DEFAULT-VALUE}).")
+    String transport = "grpc";
+
+    @Option(
+            names = "--storage",
+            description = "The storage of the engine's log (default: ${DEFAULT-VALUE}).")
+    String storage = "wal";
+
+    @Option(
+            names = "--store",
+            description = "The store of keys and values (default: ${DEFAULT-VALUE}).")
+    String store = "rocksdb";
+
+    @Option(
+            names = "--workload",
+            paramLabel = "NAME",
+            description = {
+                "What clients do, and what is checked (default: ${DEFAULT-VALUE}):",
+                "  writes       puts of distinct keys: none is lost",
+                "  registers    puts and gets of a few keys: each key is linearizable",
+                "  counter      transactions that add 1: each counts once",
+                "  bank         transfers: the total stays constant",
+                "  list-append  transactions on lists: strictly serializable"
+            })
+    String workload = "writes";
+
+    @Option(
+            names = "--nodes",
+            paramLabel = "N",
+            description = "How many replicas (default: ${DEFAULT-VALUE}).")
+    int nodes = 3;
+
+    @Option(
+            names = "--ops",
+            paramLabel = "K",
+            description =
+                    "How many operations (default: ${DEFAULT-VALUE}); 0 keeps the cluster up until"
+                            + " Ctrl-C.")
+    int ops = 10_000;
+
+    @Option(
+            names = "--kill-leader",
+            description = "Kills the leader half-way, and restarts it when another node leads.")
+    boolean killLeader;
+
+    @Option(
+            names = "--protocol",
+            paramLabel = "NAME",
+            completionCandidates = ProtocolNames.class,
+            description =
+                    "The client protocol: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
+    String protocol = KvClientConfig.DEFAULT_PROTOCOL;
+
+    @Option(
+            names = "--tls",
+            description = "Uses mutual TLS between replicas, with temporary certificates.")
+    boolean tls;
+
+    @Option(
+            names = "--seed",
+            paramLabel = "S",
+            description = "The seed of keys and values (default: ${DEFAULT-VALUE}).")
+    long seed = 1;
+
+    @Option(names = "--set", paramLabel = "KEY=VALUE", description = "Overrides a config key.")
+    List<String> sets = new ArrayList<>();
+
+    void validate() {
+        if (nodes < 1 || nodes > 99) {
+            throw new UsageException("--nodes " + nodes + " is not between 1 and 99");
+        }
+        if (ops < 0) {
+            throw new UsageException("--ops " + ops + " is negative");
+        }
+        KvProtocol.all().named(protocol);
     }
 }

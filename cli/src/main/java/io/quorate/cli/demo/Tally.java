@@ -1,7 +1,7 @@
 package io.quorate.cli.demo;
 
+import io.quorate.cli.command.CommandRunner;
 import io.quorate.kv.OutcomeUnknownException;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
@@ -35,15 +35,9 @@ public final class Tally {
     /** An operation failed; it may have had an effect all the same. */
     public void failed(long beganNanos, Throwable failure) {
         time(beganNanos);
-        Throwable cause = causeOf(failure);
+        Throwable cause = CommandRunner.cause(failure);
         (cause instanceof OutcomeUnknownException ? unknown : refused).incrementAndGet();
         lastFailure = String.valueOf(cause.getMessage());
-    }
-
-    static Throwable causeOf(Throwable failure) {
-        return failure instanceof CompletionException && failure.getCause() != null
-                ? failure.getCause()
-                : failure;
     }
 
     private void time(long beganNanos) {

@@ -8,11 +8,9 @@ import io.quorate.kv.ProgramCall;
 import io.quorate.server.json.Json;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code quorate kv call}. */
 @Command(
@@ -21,15 +19,11 @@ import picocli.CommandLine.ParentCommand;
             "Runs a program of the state machine exactly once, and shows its reply.",
             "Every node needs the program's jar in QUORATE_PLUGINS."
         },
-        mixinStandardHelpOptions = true,
-        footerHeading = "%nExamples:%n",
         footer = {
             "  quorate kv call rate-limit alice 10 60000",
             "  quorate kv call --read-only ttl left default session-7 --json"
         })
-final class CallCommand implements Callable<Integer> {
-
-    @ParentCommand private KvCommandGroup kv = new KvCommandGroup();
+final class CallCommand extends KvCommand {
 
     @Parameters(index = "0", paramLabel = "PROGRAM")
     private String program = "";

@@ -6,10 +6,8 @@ import io.quorate.kv.client.Committed;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvSession;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code quorate kv commit}. */
 @Command(
@@ -33,12 +31,8 @@ import picocli.CommandLine.ParentCommand;
             "Words are separated by blanks, or enclosed in quotation marks, which allow the"
                     + " escapes \\n, \\t, \\\" and \\\\, and \\xHH for any byte. # begins a comment."
         },
-        mixinStandardHelpOptions = true,
-        footerHeading = "%nExample:%n",
         footer = "  quorate kv commit transfer.txt --json")
-final class CommitCommand implements Callable<Integer> {
-
-    @ParentCommand private KvCommandGroup kv = new KvCommandGroup();
+final class CommitCommand extends KvCommand {
 
     @Parameters(index = "0", paramLabel = "FILE")
     private Path file = Path.of("");

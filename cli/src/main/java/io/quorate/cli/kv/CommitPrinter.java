@@ -11,52 +11,42 @@ import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 
-/** Prints how a transaction ended. */
-final class CommitPrinter {
+/** Commits a transaction and prints the outcome. */
+record CommitPrinter(boolean json, PrintWriter out, PrintWriter err) {
 
-    private final boolean json;
-    private final PrintWriter out;
-    private final PrintWriter err;
-
-    CommitPrinter(boolean json, PrintWriter out, PrintWriter err) {
-        this.json = json;
-        this.out = out;
-        this.err = err;
-    }
-
-    /** Commits and prints the outcome; returns the exit code. */
+    /** Returns the exit code: a conflict has its own. Other failures are thrown. */
     int run(Supplier<Committed<Boolean>> commit) {
         try {
-            Committed<Boolean> done = commit.get();
-            List<String> keys = hex(done.generatedKeys());
-            List<String> values = hex(done.generatedValues());
-            if (json) {
-                out.println(
-                        new Json()
-                                .put("committed", true)
-                                .put("version", done.version())
-                                .put("generatedKeys", keys)
-                                .put("generatedValues", values));
-            } else {
-                out.println("OK, version " + done.version());
-                keys.forEach(key -> out.println("generated key " + key));
-                values.forEach(value -> out.println("generated value " + value));
-            }
+            print(commit.get());
             return ExitCode.DONE;
         } catch (CompletionException e) {
             if (e.getCause() instanceof KvClientException failure && failure.isConflict()) {
-                return conflict(failure);
+                printConflict(failure);
+                return ExitCode.CONFLICT;
             }
             throw e;
         }
     }
 
-    /** Versionstamps are not text. */
-    private static List<String> hex(List<Bytes> generated) {
-        return generated.stream().map(Bytes::toHex).toList();
+    private void print(Committed<Boolean> done) {
+        // Versionstamps are binary.
+        List<String> keys = done.generatedKeys().stream().map(Bytes::toHex).toList();
+        List<String> values = done.generatedValues().stream().map(Bytes::toHex).toList();
+        if (json) {
+            out.println(
+                    new Json()
+                            .put("committed", true)
+                            .put("version", done.version())
+                            .put("generatedKeys", keys)
+                            .put("generatedValues", values));
+        } else {
+            out.println("OK, version " + done.version());
+            keys.forEach(key -> out.println("generated key " + key));
+            values.forEach(value -> out.println("generated value " + value));
+        }
     }
 
-    private int conflict(KvClientException conflict) {
+    private void printConflict(KvClientException conflict) {
         if (json) {
             out.println(
                     new Json()
@@ -67,6 +57,5 @@ final class CommitPrinter {
         } else {
             err.println("quorate: conflict: " + conflict.getMessage());
         }
-        return ExitCode.CONFLICT;
     }
 }

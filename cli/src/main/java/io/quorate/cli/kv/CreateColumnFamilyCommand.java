@@ -1,21 +1,15 @@
 package io.quorate.cli.kv;
 
 import io.quorate.kv.KvOperation;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code quorate kv create-cf}. */
 @Command(
         name = "create-cf",
         description = "Makes a column family.",
-        mixinStandardHelpOptions = true,
-        footerHeading = "%nExample:%n",
         footer = "  quorate kv create-cf users")
-final class CreateColumnFamilyCommand implements Callable<Integer> {
-
-    @ParentCommand private KvCommandGroup kv = new KvCommandGroup();
+final class CreateColumnFamilyCommand extends KvCommand {
 
     @Parameters(index = "0", paramLabel = "NAME")
     private String name = "";

@@ -1,23 +1,21 @@
 package io.quorate.cli.kv;
 
+import io.quorate.api.Bytes;
 import io.quorate.cli.command.CommandRunner;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.UsageException;
-import io.quorate.kv.KvException;
 import io.quorate.kv.Mutation;
 import io.quorate.kv.Transaction;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvTransaction;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code quorate kv delete-range}. */
 @Command(
@@ -27,15 +25,11 @@ import picocli.CommandLine.ParentCommand;
                     + " 10,000, or any number with --in-parts. Without END, to the last key.",
             "Neither may be empty, as a variable that is not set would be."
         },
-        mixinStandardHelpOptions = true,
-        footerHeading = "%nExamples:%n",
         footer = {
             "  quorate kv delete-range user-a user-b",
             "  quorate kv delete-range --all --in-parts"
         })
-final class DeleteRangeCommand implements Callable<Integer> {
-
-    @ParentCommand private KvCommandGroup kv = new KvCommandGroup();
+final class DeleteRangeCommand extends KvCommand {
 
     @Parameters(index = "0", paramLabel = "BEGIN", arity = "0..1")
     private @Nullable String begin;
@@ -75,16 +69,11 @@ final class DeleteRangeCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Stream.of(begin, end).filter(Objects::nonNull).forEach(DeleteRangeCommand::requireKey);
-        Mutation.DeleteRange range;
-        try {
-            range =
-                    new Mutation.DeleteRange(
-                            kv.columnFamily(),
-                            kv.bytes(begin()),
-                            end == null ? Optional.empty() : Optional.of(kv.bytes(end)));
-        } catch (KvException e) {
-            throw new UsageException(CommandRunner.message(e));
-        }
+        Bytes first = kv.bytes(begin());
+        Optional<Bytes> last = Optional.ofNullable(end).map(kv::bytes);
+        Mutation.DeleteRange range =
+                UsageException.ifInvalid(
+                        () -> new Mutation.DeleteRange(kv.columnFamily(), first, last));
         Optional<KvTransaction> transaction = kv.transaction();
         if (transaction.isPresent()) {
             if (inParts) {
@@ -104,7 +93,7 @@ final class DeleteRangeCommand implements Callable<Integer> {
         try {
             return client.commit(Transaction.blind(range)).join();
         } catch (CompletionException e) {
-            if (DeletionInParts.isTooMuch(e)) {
+            if (DeletionInParts.isTooLarge(e)) {
                 throw new IllegalStateException(
                         CommandRunner.message(e) + "; --in-parts removes any number", e);
             }

@@ -5,6 +5,7 @@ import io.quorate.api.ReadMode;
 import io.quorate.cli.command.CommandRunner;
 import io.quorate.kv.KeyRange;
 import io.quorate.kv.KvEntry;
+import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.KvLimits;
 import io.quorate.kv.Mutation;
 import io.quorate.kv.OutcomeUnknownException;
@@ -32,7 +33,7 @@ record DeletionInParts(KvClient client, Mutation.DeleteRange range) {
                 }
                 from = end.orElseThrow();
             } catch (CompletionException e) {
-                if (!isTooMuch(e) || most == 1) {
+                if (!isTooLarge(e) || most == 1) {
                     throw from.equals(range.key()) ? e : partly(e);
                 }
                 // The values are large, or other clients have written more keys in the meantime.
@@ -56,10 +57,12 @@ record DeletionInParts(KvClient client, Mutation.DeleteRange range) {
                 : range.end();
     }
 
-    /** Whether a range was refused because of its size. */
-    static boolean isTooMuch(CompletionException failure) {
+    /**
+     * Whether the node rejected a deletion because the range has too many keys or bytes. The code
+     * also covers malformed ranges, but {@link Mutation.DeleteRange} rejects these before any call.
+     */
+    static boolean isTooLarge(CompletionException failure) {
         return failure.getCause() instanceof KvClientException refused
-                && refused.isInvalid()
-                && String.valueOf(refused.getMessage()).contains("in cleared ranges");
+                && refused.code().equals(KvErrorCode.INVALID_OPERATION);
     }
 }

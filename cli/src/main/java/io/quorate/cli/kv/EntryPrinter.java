@@ -1,11 +1,10 @@
 package io.quorate.cli.kv;
 
+import io.quorate.api.Bytes;
 import io.quorate.api.ReadMode;
-import io.quorate.cli.command.CommandRunner;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.UsageException;
 import io.quorate.kv.KvEntry;
-import io.quorate.kv.KvException;
 import io.quorate.kv.RangeQuery;
 import io.quorate.kv.RangeResult;
 import io.quorate.kv.client.KvClient;
@@ -36,14 +35,10 @@ final class EntryPrinter {
     }
 
     /** Prints the entries that the query finds, within the transaction that a shell has open. */
-    static int run(KvCommandGroup kv, SnapshotVersion version, Supplier<RangeQuery> makeQuery) {
+    static int run(
+            KvCommandGroup kv, SnapshotVersionOption version, Supplier<RangeQuery> makeQuery) {
         OptionalLong at = version.get();
-        RangeQuery query;
-        try {
-            query = makeQuery.get();
-        } catch (KvException e) {
-            throw new UsageException(CommandRunner.message(e));
-        }
+        RangeQuery query = UsageException.ifInvalid(makeQuery);
         EntryPrinter printer = new EntryPrinter(kv, query.keysOnly());
         Optional<KvTransaction> transaction = kv.transaction();
         if (transaction.isPresent()) {
@@ -53,6 +48,12 @@ final class EntryPrinter {
             return ExitCode.DONE;
         }
         return kv.ask(client -> printer.print(client, query, at));
+    }
+
+    /** A query for all entries whose keys start with a prefix. */
+    static RangeQuery withPrefix(String family, Bytes prefix) {
+        return new RangeQuery(
+                family, prefix, RangeQuery.afterPrefix(prefix), Integer.MAX_VALUE, false, false);
     }
 
     /** Tries one call first: the stream of a scan would take most of a short command's time. */

@@ -1,10 +1,10 @@
 package io.quorate.cli.kv;
 
 import io.quorate.api.ReadMode;
+import io.quorate.cli.backup.StagedFile;
 import io.quorate.cli.command.Amount;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.ProgressLine;
-import io.quorate.cli.tls.OwnerFiles;
 import io.quorate.kv.KvEntry;
 import io.quorate.kv.RangeQuery;
 import io.quorate.kv.client.KvClient;
@@ -13,20 +13,15 @@ import io.quorate.server.json.Json;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
-import java.io.Writer;
-import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.UUID;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code quorate kv export}. */
 @Command(
@@ -36,18 +31,14 @@ import picocli.CommandLine.ParentCommand;
                     + " and other programs.",
             "All are as of one version. Without --cf, those of every column family. Deadlines and the tables of programs are left out; a backup has them."
         },
-        mixinStandardHelpOptions = true,
-        footerHeading = "%nExamples:%n",
         footer = {
             "  quorate kv export all.jsonl",
             "  quorate kv export --prefix user- | gzip > users.jsonl.gz"
         })
-final class ExportCommand implements Callable<Integer> {
+final class ExportCommand extends KvCommand {
 
     /** The number of entries between two checks whether the output still has a reader. */
     private static final int CHECKED_ENTRIES = 1_000;
-
-    @ParentCommand private KvCommandGroup kv = new KvCommandGroup();
 
     @Parameters(
             paramLabel = "FILE",
@@ -58,7 +49,7 @@ final class ExportCommand implements Callable<Integer> {
     @Option(names = "--prefix", paramLabel = "PREFIX", description = "Only keys that start so.")
     private String prefix = "";
 
-    @Mixin private SnapshotVersion version = new SnapshotVersion();
+    @Mixin private SnapshotVersionOption version = new SnapshotVersionOption();
 
     private long count;
 
@@ -78,28 +69,11 @@ final class ExportCommand implements Callable<Integer> {
         return ExitCode.DONE;
     }
 
-    /**
-     * The file gets its name when it is complete, since a partial export would look like a whole
-     * one.
-     */
-    private void writeTo(Path whole, OptionalLong at, ProgressLine progress) throws IOException {
-        if (Files.exists(whole)) {
-            throw new FileAlreadyExistsException(whole.toString());
-        }
-        Path part = whole.resolveSibling(whole.getFileName() + "." + UUID.randomUUID() + ".part");
-        OwnerFiles.create(part);
-        part.toFile().deleteOnExit();
-        try {
-            try (Writer to = Files.newBufferedWriter(part);
-                    PrintWriter out = new PrintWriter(to)) {
-                kv.ask(client -> write(client, at, out, progress));
-                if (out.checkError()) {
-                    throw new IOException(whole + " cannot be written: is its disk full?");
-                }
-            }
-            Files.move(part, whole);
-        } finally {
-            Files.deleteIfExists(part);
+    private void writeTo(Path file, OptionalLong at, ProgressLine progress) throws IOException {
+        try (StagedFile staged = new StagedFile(file)) {
+            PrintWriter out = new PrintWriter(staged.out(), false, StandardCharsets.UTF_8);
+            kv.ask(client -> write(client, at, out, progress));
+            staged.publish();
         }
     }
 
@@ -110,14 +84,7 @@ final class ExportCommand implements Callable<Integer> {
                         ? List.of(kv.columnFamily())
                         : client.columnFamilies(ReadMode.LINEARIZABLE).join();
         for (String family : families) {
-            RangeQuery query =
-                    new RangeQuery(
-                            family,
-                            kv.bytes(prefix),
-                            RangeQuery.afterPrefix(kv.bytes(prefix)),
-                            Integer.MAX_VALUE,
-                            false,
-                            false);
+            RangeQuery query = EntryPrinter.withPrefix(family, kv.bytes(prefix));
             try (KvScan scan = client.scan(query, OptionalLong.of(read), ReadMode.LINEARIZABLE)) {
                 for (KvEntry entry : scan) {
                     out.print(new EntryLine(family, entry.key(), entry.value()));
@@ -134,6 +101,7 @@ final class ExportCommand implements Callable<Integer> {
         return count;
     }
 
+    /** Flushes the output, and aborts the export if it cannot be written. */
     private void requireOutput(PrintWriter out) {
         if (out.equals(kv.out())) {
             kv.requireOutput();

@@ -1,22 +1,18 @@
 package io.quorate.cli.kv;
 
-import io.quorate.cli.command.CommandRunner;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.OptionValues;
 import io.quorate.cli.command.UsageException;
 import io.quorate.kv.Fault;
-import io.quorate.kv.KvException;
 import io.quorate.server.json.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code quorate kv fault}. */
 @Command(
@@ -28,15 +24,11 @@ import picocli.CommandLine.ParentCommand;
                     + " conflict (of commits), corruption (of stored data), or network (the node is"
                     + " unreachable)."
         },
-        mixinStandardHelpOptions = true,
-        footerHeading = "%nExample:%n",
         footer = {
             "  quorate kv fault timeout --on commit --probability 0.1 --duration 60",
             "  quorate kv fault timeout --on commit --probability 0"
         })
-final class FaultCommand implements Callable<Integer> {
-
-    @ParentCommand private KvCommandGroup kv = new KvCommandGroup();
+final class FaultCommand extends KvCommand {
 
     @Parameters(index = "0", paramLabel = "KIND")
     private String kind = "";
@@ -67,35 +59,30 @@ final class FaultCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Fault fault;
-        try {
-            fault =
-                    new Fault(
-                            word(Fault.Kind.class, kind),
-                            Optional.ofNullable(operation)
-                                    .map(name -> word(Fault.Operation.class, name)),
-                            probability,
-                            OptionValues.seconds("--duration", seconds));
-        } catch (IllegalArgumentException | KvException e) {
-            throw new UsageException(CommandRunner.message(e));
-        }
+        Fault fault = UsageException.ifInvalid(this::fault);
         int node = kv.ask(client -> client.setFault(fault).join());
         boolean ends = probability == 0 || seconds == 0;
         kv.print(
-                kv.json()
-                        ? new Json().put("node", node).put("feigns", !ends).put("simulates", !ends)
-                        : "node " + node + (ends ? " no longer simulates " : " simulates ") + kind);
+                new Json().put("node", node).put("feigns", !ends).put("simulates", !ends),
+                "node " + node + (ends ? " no longer simulates " : " simulates ") + kind);
         return ExitCode.DONE;
     }
 
+    private Fault fault() {
+        return new Fault(
+                word(Fault.Kind.class, kind),
+                Optional.ofNullable(operation).map(name -> word(Fault.Operation.class, name)),
+                probability,
+                OptionValues.seconds("--duration", seconds));
+    }
+
+    /** The constant that a word names, such as {@code READ_VERSION} for {@code read-version}. */
     private static <E extends Enum<E>> E word(Class<E> type, String word) {
-        for (E each : type.getEnumConstants()) {
-            if (each.name().equals(word.toUpperCase(Locale.ROOT).replace('-', '_'))) {
-                return each;
-            }
-        }
         List<String> known = new ArrayList<>();
         for (E each : type.getEnumConstants()) {
+            if (each.name().equalsIgnoreCase(word.replace('-', '_'))) {
+                return each;
+            }
             known.add(each.name().toLowerCase(Locale.ROOT).replace('_', '-'));
         }
         throw new UsageException("'" + word + "' is none of " + String.join(", ", known));

@@ -4,7 +4,6 @@ import io.quorate.api.Bytes;
 import io.quorate.api.ReadMode;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.UsageException;
-import io.quorate.kv.RangeQuery;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvTransaction;
 import io.quorate.server.json.Json;
@@ -12,13 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code quorate kv get}. */
 @Command(
@@ -28,16 +25,12 @@ import picocli.CommandLine.ParentCommand;
             "Several keys, or those that start with a prefix, are shown with their values, a line"
                     + " each, as of one version."
         },
-        mixinStandardHelpOptions = true,
-        footerHeading = "%nExamples:%n",
         footer = {
             "  quorate kv get greeting --json",
             "  quorate kv get alice bob",
             "  quorate kv get --prefix user-"
         })
-final class GetCommand implements Callable<Integer> {
-
-    @ParentCommand private KvCommandGroup kv = new KvCommandGroup();
+final class GetCommand extends KvCommand {
 
     @Parameters(paramLabel = "KEY", arity = "1..*")
     private List<String> keys = new ArrayList<>();
@@ -45,7 +38,7 @@ final class GetCommand implements Callable<Integer> {
     @Option(names = "--prefix", description = "Shows all keys that start with KEY.")
     private boolean prefix;
 
-    @Mixin private SnapshotVersion version = new SnapshotVersion();
+    @Mixin private SnapshotVersionOption version = new SnapshotVersionOption();
 
     @Override
     public Integer call() {
@@ -54,19 +47,10 @@ final class GetCommand implements Callable<Integer> {
         }
         String first = keys.get(0);
         if (prefix) {
-            return EntryPrinter.run(kv, version, () -> startingWith(kv.bytes(first)));
+            return EntryPrinter.run(
+                    kv, version, () -> EntryPrinter.withPrefix(kv.columnFamily(), kv.bytes(first)));
         }
         return keys.size() == 1 ? one(first) : several();
-    }
-
-    private RangeQuery startingWith(Bytes start) {
-        return new RangeQuery(
-                kv.columnFamily(),
-                start,
-                RangeQuery.afterPrefix(start),
-                Integer.MAX_VALUE,
-                false,
-                false);
     }
 
     private int one(String key) {
@@ -74,7 +58,7 @@ final class GetCommand implements Callable<Integer> {
         if (kv.json()) {
             kv.print(json(key, value));
         } else {
-            value.ifPresentOrElse(kv::printValue, () -> kv.tellAbsent(key));
+            value.ifPresentOrElse(kv::printValue, () -> kv.reportMissing(key));
         }
         return value.isPresent() ? ExitCode.DONE : ExitCode.FAILED;
     }
@@ -90,7 +74,7 @@ final class GetCommand implements Callable<Integer> {
             } else if (value.isPresent()) {
                 kv.print(kv.shown(kv.bytes(key)) + "\t" + kv.shown(value.get()));
             } else {
-                kv.tellAbsent(key);
+                kv.reportMissing(key);
             }
         }
         if (kv.json()) {

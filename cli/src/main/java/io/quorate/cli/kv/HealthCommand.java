@@ -13,10 +13,8 @@ import io.quorate.server.json.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code quorate kv health}. */
 @Command(
@@ -24,15 +22,11 @@ import picocli.CommandLine.ParentCommand;
         description =
                 "Shows the health of the cluster, and who of its members is up; exit code 1 if"
                         + " it does not serve.",
-        mixinStandardHelpOptions = true,
-        footerHeading = "%nExample:%n",
         footer = "  quorate kv health --json")
-final class HealthCommand implements Callable<Integer> {
+final class HealthCommand extends KvCommand {
 
     private static final Set<String> LEADERLESS =
             Set.of(KvErrorCode.NOT_LEADER, KvErrorCode.NO_QUORUM);
-
-    @ParentCommand private KvCommandGroup kv = new KvCommandGroup();
 
     /** Without a majority there is no leader to ask, which is an answer too. */
     private static ClusterHealthReply health(KvClient client) {

@@ -5,6 +5,7 @@ import io.quorate.cli.command.CommandRunner;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.ProgressLine;
 import io.quorate.cli.command.UsageException;
+import io.quorate.kv.client.KvClient;
 import io.quorate.server.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,13 +13,11 @@ import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code quorate kv import}. */
 @Command(
@@ -29,15 +28,11 @@ import picocli.CommandLine.ParentCommand;
                     + " error, what stands before the line that it names may have been done: mend"
                     + " that, and repeat it."
         },
-        mixinStandardHelpOptions = true,
-        footerHeading = "%nExamples:%n",
         footer = {
             "  quorate kv import all.jsonl",
             "  gunzip < users.jsonl.gz | quorate kv import --stdin"
         })
-final class ImportCommand implements Callable<Integer> {
-
-    @ParentCommand private KvCommandGroup kv = new KvCommandGroup();
+final class ImportCommand extends KvCommand {
 
     @Parameters(paramLabel = "FILE", arity = "0..1", description = "The file with the text.")
     private @Nullable Path file;
@@ -49,10 +44,7 @@ final class ImportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        if (kv.transaction().isPresent()) {
-            throw new UsageException(
-                    "an import is no part of a transaction: commit or abort it first");
-        }
+        kv.requireNoTransaction("an import");
         if (stdin == (file != null)) {
             throw new UsageException("name a file, or --stdin for standard input");
         }
@@ -82,30 +74,30 @@ final class ImportCommand implements Callable<Integer> {
     private long read(InputStream in, String name, LongSupplier position, long all) {
         String unit = all == ProgressLine.UNKNOWN ? "lines" : "bytes";
         ProgressLine progress = new ProgressLine(kv.err(), unit);
-        long count =
-                kv.changeInParts(
-                        client -> {
-                            try (EntryWriter writer = new EntryWriter(client)) {
-                                TextLines text = TextLines.of(in);
-                                for (String line = next(text); line != null; line = next(text)) {
-                                    if (!line.isBlank()) {
-                                        writer.add(EntryLine.parse(line));
-                                        progress.update(position.getAsLong(), all, "");
-                                    }
-                                }
-                                return writer.end();
-                            } catch (UsageException e) {
-                                throw new UsageException(
-                                        name + ":" + lines + ": " + e.getMessage());
-                            } catch (IOException e) {
-                                throw new UncheckedIOException(CommandRunner.message(e), e);
-                            }
-                        });
+        Runnable onEntry = () -> progress.update(position.getAsLong(), all, "");
+        long count = kv.changeInParts(client -> write(client, in, name, onEntry));
         progress.end(position.getAsLong(), all);
         if (count == 0) {
             throw new UsageException(name + " has no entries: did the export fail?");
         }
         return count;
+    }
+
+    private long write(KvClient client, InputStream in, String name, Runnable onEntry) {
+        try (BatchWriter writer = new BatchWriter(client)) {
+            TextLines text = TextLines.of(in);
+            for (String line = next(text); line != null; line = next(text)) {
+                if (!line.isBlank()) {
+                    writer.add(EntryLine.parse(line));
+                    onEntry.run();
+                }
+            }
+            return writer.end();
+        } catch (UsageException e) {
+            throw new UsageException(name + ":" + lines + ": " + e.getMessage());
+        } catch (IOException e) {
+            throw new UncheckedIOException(CommandRunner.message(e), e);
+        }
     }
 
     private @Nullable String next(TextLines text) throws IOException {

@@ -1,12 +1,14 @@
 package io.quorate.cli.kv;
 
 import io.quorate.api.Bytes;
+import io.quorate.cli.command.BaseCommand;
 import io.quorate.cli.command.ByteText;
 import io.quorate.cli.command.CommandRunner;
 import io.quorate.cli.command.Endpoints;
 import io.quorate.cli.command.OutputLostException;
 import io.quorate.cli.command.StandardOutput;
 import io.quorate.cli.command.Subcommands;
+import io.quorate.cli.command.Terminal;
 import io.quorate.cli.command.UsageException;
 import io.quorate.kv.KvStore;
 import io.quorate.kv.client.KvClient;
@@ -14,7 +16,6 @@ import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.client.KvTransaction;
 import io.quorate.server.json.Json;
 import java.io.InputStream;
-import java.io.PrintWriter;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.function.Function;
@@ -22,11 +23,9 @@ import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.ScopeType;
-import picocli.CommandLine.Spec;
 
 /** {@code quorate kv}: the options that its commands have in common. */
 @Command(
@@ -38,8 +37,6 @@ import picocli.CommandLine.Spec;
             "A terminal shows what is not visible text in quotation marks, with the escapes of"
                     + " 'quorate kv commit'; a file or pipe gets the very bytes."
         },
-        mixinStandardHelpOptions = true,
-        footerHeading = "%nExamples:%n",
         footer = {
             "  quorate kv put greeting hello",
             "  quorate kv --endpoints localhost:50051,localhost:50052 get greeting",
@@ -49,9 +46,7 @@ import picocli.CommandLine.Spec;
             "  quorate kv watch user- --json",
             "  quorate kv shell"
         })
-public final class KvCommandGroup implements Runnable, Subcommands.Group {
-
-    @Spec private CommandSpec spec = CommandSpec.create();
+public final class KvCommandGroup extends BaseCommand implements Subcommands.Group {
 
     @Mixin private Endpoints endpoints = new Endpoints();
 
@@ -74,7 +69,7 @@ public final class KvCommandGroup implements Runnable, Subcommands.Group {
             description =
                     "Prints one JSON object. A key or value that is no text is null there, and its"
                             + " digits are in keyHex or valueHex.")
-    private boolean json;
+    boolean json;
 
     /** The shell that a line was typed into; null on the command line. */
     private final @Nullable Shell shell;
@@ -90,7 +85,7 @@ public final class KvCommandGroup implements Runnable, Subcommands.Group {
      */
     KvCommandGroup(KvCommandGroup settings, Shell shell) {
         this.shell = shell;
-        this.endpoints = settings.endpoints.ofLine();
+        this.endpoints = settings.endpoints.forShellLine();
         this.columnFamily = shell.family();
         this.hex = settings.hex;
         this.json = settings.json;
@@ -111,7 +106,7 @@ public final class KvCommandGroup implements Runnable, Subcommands.Group {
 
     /** Runs a line of a shell within one timeout; between lines, completion makes calls. */
     int timedAsOne(IntSupplier line) {
-        endpoints.beginAgain();
+        endpoints.restartTimeout();
         try {
             return line.getAsInt();
         } finally {
@@ -121,7 +116,7 @@ public final class KvCommandGroup implements Runnable, Subcommands.Group {
 
     /** How the servers are asked, also within a shell. */
     KvClientConfig config() {
-        return endpoints.opened().config();
+        return endpoints.effective().config();
     }
 
     String columnFamily() {
@@ -135,10 +130,6 @@ public final class KvCommandGroup implements Runnable, Subcommands.Group {
             parsed = parsed.subcommand();
         }
         return parsed != null;
-    }
-
-    boolean json() {
-        return json;
     }
 
     @Override
@@ -167,7 +158,7 @@ public final class KvCommandGroup implements Runnable, Subcommands.Group {
     }
 
     @Override
-    public void run() {
+    public Integer call() {
         throw CommandRunner.noCommandNamed(spec);
     }
 
@@ -228,14 +219,6 @@ public final class KvCommandGroup implements Runnable, Subcommands.Group {
         return System.in;
     }
 
-    PrintWriter out() {
-        return spec.commandLine().getOut();
-    }
-
-    PrintWriter err() {
-        return spec.commandLine().getErr();
-    }
-
     void print(Object line) {
         out().println(line);
         requireOutput();
@@ -246,10 +229,10 @@ public final class KvCommandGroup implements Runnable, Subcommands.Group {
      */
     void printValue(Bytes value) {
         String text = text(value);
-        if (isTerminal()) {
+        if (Terminal.isTerminal(out())) {
             // A value alone may have several lines.
             String line = text.replace('\n', ' ').replace('\t', ' ');
-            print(Words.shown(line).equals(line) ? text : Words.shown(text));
+            print(LineTokenizer.shown(line).equals(line) ? text : LineTokenizer.shown(text));
         } else if (ByteText.isText(text)) {
             print(text);
         } else {
@@ -258,13 +241,18 @@ public final class KvCommandGroup implements Runnable, Subcommands.Group {
         }
     }
 
-    void tellAbsent(String key) {
-        err().println("quorate: there is no key '" + Words.shown(key) + "'");
+    void reportMissing(String key) {
+        err().println("quorate: there is no key '" + LineTokenizer.shown(key) + "'");
+    }
+
+    /** Prints the result of a command: the object with {@code --json}, otherwise the text. */
+    void print(Json object, String text) {
+        print(json ? object : text);
     }
 
     /** Prints the result of a change. */
     void printDone(Json object, String result) {
-        print(json ? object : "OK, " + result);
+        print(object, "OK, " + result);
     }
 
     /** Ends the command if its output has no reader. */
@@ -294,16 +282,12 @@ public final class KvCommandGroup implements Runnable, Subcommands.Group {
 
     /** A key or value as a part of a line: exact for programs, and visible for people. */
     String shown(Bytes bytes) {
-        return isTerminal() ? Words.shown(text(bytes)) : text(bytes);
+        return Terminal.isTerminal(out()) ? LineTokenizer.shown(text(bytes)) : text(bytes);
     }
 
     /** Whether the output may still have a reader. */
     boolean hasReader() {
         return !(out() instanceof StandardOutput output) || output.hasReader();
-    }
-
-    boolean isTerminal() {
-        return out() instanceof StandardOutput output && output.isTerminal();
     }
 
     /**

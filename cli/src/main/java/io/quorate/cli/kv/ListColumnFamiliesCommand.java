@@ -4,20 +4,14 @@ import io.quorate.api.ReadMode;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.server.json.Json;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code quorate kv list-cf}. */
 @Command(
         name = "list-cf",
         description = "Shows the column families.",
-        mixinStandardHelpOptions = true,
-        footerHeading = "%nExample:%n",
         footer = "  quorate kv list-cf")
-final class ListColumnFamiliesCommand implements Callable<Integer> {
-
-    @ParentCommand private KvCommandGroup kv = new KvCommandGroup();
+final class ListColumnFamiliesCommand extends KvCommand {
 
     @Override
     public Integer call() {

@@ -9,31 +9,25 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code quorate kv put}. */
 @Command(
         name = "put",
         description = "Sets a key to a value: a word, a file, or standard input.",
-        mixinStandardHelpOptions = true,
-        footerHeading = "%nExamples:%n",
         footer = {
             "  quorate kv put greeting hello",
             "  quorate kv put session-7 alice --ttl 30m",
             "  quorate kv put logo --from-file logo.png",
             "  date | quorate kv put now --stdin"
         })
-final class PutCommand implements Callable<Integer> {
+final class PutCommand extends KvCommand {
 
     /** More than any server takes. */
     private static final int BYTES_MAX = 64 << 20;
-
-    @ParentCommand private KvCommandGroup kv = new KvCommandGroup();
 
     @Parameters(index = "0", paramLabel = "KEY")
     private String key = "";
@@ -98,7 +92,8 @@ final class PutCommand implements Callable<Integer> {
         return read;
     }
 
-    private static Bytes read(InputStream in, String name) throws IOException {
+    /** Reads a whole stream, unless it is larger than any request that a server accepts. */
+    static Bytes read(InputStream in, String name) throws IOException {
         byte[] bytes = in.readNBytes(BYTES_MAX + 1);
         if (bytes.length > BYTES_MAX) {
             throw new UsageException(name + " exceeds the limit of " + BYTES_MAX + " bytes");

@@ -2,26 +2,20 @@ package io.quorate.cli.kv;
 
 import io.quorate.kv.RangeQuery;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code quorate kv range}. */
 @Command(
         name = "range",
         description = "Shows the entries from BEGIN (included) to END (excluded).",
-        mixinStandardHelpOptions = true,
-        footerHeading = "%nExample:%n",
         footer = {
             "  quorate kv range a z --limit 10 --reverse",
             "  quorate kv range --limit 0 --json"
         })
-final class RangeCommand implements Callable<Integer> {
-
-    @ParentCommand private KvCommandGroup kv = new KvCommandGroup();
+final class RangeCommand extends KvCommand {
 
     @Parameters(index = "0", paramLabel = "BEGIN", arity = "0..1")
     private String begin = "";
@@ -29,9 +23,9 @@ final class RangeCommand implements Callable<Integer> {
     @Parameters(index = "1", paramLabel = "END", arity = "0..1")
     private String end = "";
 
-    @Mixin private Limit limit = new Limit();
+    @Mixin private LimitOption limit = new LimitOption();
 
-    @Mixin private SnapshotVersion version = new SnapshotVersion();
+    @Mixin private SnapshotVersionOption version = new SnapshotVersionOption();
 
     @Option(names = "--reverse", description = "From the largest key down.")
     private boolean reverse;

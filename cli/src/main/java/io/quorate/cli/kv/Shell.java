@@ -101,7 +101,7 @@ final class Shell implements AutoCloseable {
                 if (line == null) {
                     return end(isEmpty && !lines.isTyped() ? empty() : code);
                 }
-                words = Words.of(line);
+                words = LineTokenizer.of(line);
                 isEmpty = isEmpty && words.isEmpty();
             } catch (UsageException e) {
                 err.println("quorate: " + e.getMessage());
@@ -152,23 +152,14 @@ final class Shell implements AutoCloseable {
 
     private int perform(List<String> words) {
         try {
-            boolean alone = words.size() == 1;
-            switch (words.get(0)) {
-                case "begin":
-                    requireAlone(words);
-                    return begin();
-                case "abort":
-                    requireAlone(words);
-                    return abort();
-                case "commit":
-                    return alone ? commit() : command(words);
-                case "use":
-                    return use(words);
-                case "help":
-                    return help(words);
-                default:
-                    return command(words);
-            }
+            return switch (words.get(0)) {
+                case "begin" -> begin(words);
+                case "abort" -> abort(words);
+                case "commit" -> words.size() == 1 ? commit() : command(words);
+                case "use" -> use(words);
+                case "help" -> help(words);
+                default -> command(words);
+            };
         } catch (UsageException e) {
             err.println("quorate: " + e.getMessage());
             return ExitCode.USAGE;
@@ -181,7 +172,8 @@ final class Shell implements AutoCloseable {
         }
     }
 
-    private int begin() {
+    private int begin(List<String> words) {
+        requireAlone(words);
         if (transaction != null) {
             throw new UsageException("a transaction has begun; commit or abort it first");
         }
@@ -196,7 +188,8 @@ final class Shell implements AutoCloseable {
         return transaction;
     }
 
-    private int abort() {
+    private int abort(List<String> words) {
+        requireAlone(words);
         requireTransaction();
         transaction = null;
         out.println("aborted");
@@ -252,7 +245,7 @@ final class Shell implements AutoCloseable {
             throw new UsageException("this is a shell already");
         }
         CommandLine line = line();
-        return line.execute(TypedKeys.marked(line, words.toArray(new String[0])));
+        return line.execute(OptionLikeKeys.marked(line, words.toArray(new String[0])));
     }
 
     @Override

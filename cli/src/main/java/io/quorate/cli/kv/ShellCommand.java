@@ -2,12 +2,7 @@ package io.quorate.cli.kv;
 
 import java.io.IOException;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /** {@code quorate kv shell}. */
 @Command(
@@ -22,27 +17,16 @@ import picocli.CommandLine.Spec;
             "From a file or a pipe without a prompt: it ends at the first line that fails, with the"
                     + " exit code of that line."
         },
-        mixinStandardHelpOptions = true,
-        footerHeading = "%nExamples:%n",
         footer = {
             "  quorate kv shell",
             "  quorate kv shell --cf users --endpoints localhost:50051,localhost:50052",
             "  printf 'begin\\nput a 1\\nput b 2\\ncommit\\n' | quorate kv shell"
         })
-final class ShellCommand implements Callable<Integer> {
-
-    /** Set by picocli. */
-    @Spec private CommandSpec spec = CommandSpec.create();
-
-    @ParentCommand private @Nullable KvCommandGroup parent;
+final class ShellCommand extends KvCommand {
 
     @Override
     public Integer call() throws IOException {
-        if (parent == null) {
-            throw new IllegalStateException("no parent");
-        }
-        try (Shell shell =
-                new Shell(parent, spec.commandLine().getOut(), spec.commandLine().getErr())) {
+        try (Shell shell = new Shell(kv, kv.out(), kv.err())) {
             Optional<ShellTerminal> terminal =
                     ShellTerminal.open(new ShellCompleter(shell), ShellHistory.file());
             if (terminal.isPresent()) {

@@ -25,7 +25,7 @@ import picocli.CommandLine;
 final class ShellCompleter implements Completer {
 
     private static final int KEYS_MAX = 50;
-    private static final long PATIENCE_MILLIS = 1_000;
+    private static final long TIMEOUT_MILLIS = 1_000;
 
     /** Completion must be quick: a stale read is good enough. */
     private static final ReadMode LATELY = new ReadMode.Stale(Duration.ofMinutes(1));
@@ -94,13 +94,13 @@ final class ShellCompleter implements Completer {
         await(
                         shell.client().range(query, LATELY).thenApply(RangeResult::entries),
                         List.<KvEntry>of())
-                .forEach(entry -> found.add(Words.quoted(shell.text(entry.key()))));
+                .forEach(entry -> found.add(LineTokenizer.quoted(shell.text(entry.key()))));
     }
 
     /** The result of a call, or {@code otherwise} if it fails or takes long. */
     private static <T> T await(CompletableFuture<T> call, T otherwise) {
         try {
-            return call.get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+            return call.get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return otherwise;

@@ -5,20 +5,14 @@ import io.quorate.cli.command.Table;
 import io.quorate.kv.KvStatistics;
 import io.quorate.server.json.Json;
 import java.time.Instant;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code quorate kv stats}. */
 @Command(
         name = "stats",
         description = "Shows the size of the node's data, and its transactions since it started.",
-        mixinStandardHelpOptions = true,
-        footerHeading = "%nExample:%n",
         footer = "  quorate kv stats --json")
-final class StatsCommand implements Callable<Integer> {
-
-    @ParentCommand private KvCommandGroup kv = new KvCommandGroup();
+final class StatsCommand extends KvCommand {
 
     @Override
     public Integer call() {

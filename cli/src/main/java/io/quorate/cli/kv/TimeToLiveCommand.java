@@ -8,21 +8,15 @@ import io.quorate.kv.client.KvClient;
 import io.quorate.server.json.Json;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code quorate kv ttl}. */
 @Command(
         name = "ttl",
         description = "Shows the time that a key has left; exit code 1 if it is not there.",
-        mixinStandardHelpOptions = true,
-        footerHeading = "%nExamples:%n",
         footer = {"  quorate kv ttl session-7", "  quorate kv ttl session-7 --json"})
-final class TimeToLiveCommand implements Callable<Integer> {
-
-    @ParentCommand private KvCommandGroup kv = new KvCommandGroup();
+final class TimeToLiveCommand extends KvCommand {
 
     @Parameters(paramLabel = "KEY")
     private String key = "";
@@ -51,7 +45,7 @@ final class TimeToLiveCommand implements Callable<Integer> {
                     left.map(time -> "expires in " + Amount.ofShortTime(time))
                             .orElse("does not expire"));
         } else {
-            kv.tellAbsent(key);
+            kv.reportMissing(key);
         }
         return found ? ExitCode.DONE : ExitCode.FAILED;
     }

@@ -21,9 +21,6 @@ import java.util.function.Function;
 /** Reads the file of {@code quorate kv commit}, whose help describes the format. */
 final class TransactionFile {
 
-    /** More than any server takes in one transaction. */
-    private static final int BYTES_MAX = 64 << 20;
-
     private final Function<String, Bytes> bytes;
     private OptionalLong readVersion = OptionalLong.empty();
     private String family;
@@ -46,7 +43,8 @@ final class TransactionFile {
     static Transaction read(Path file, String family, Function<String, Bytes> bytes) {
         TransactionFile parsed = new TransactionFile(family, bytes);
         try (InputStream in = Files.newInputStream(file)) {
-            parsed.take(file, TextLines.of(new ByteArrayInputStream(content(file, in))));
+            byte[] content = PutCommand.read(in, file.toString()).toByteArray();
+            parsed.take(file, TextLines.of(new ByteArrayInputStream(content)));
             return parsed.transaction();
         } catch (IOException e) {
             throw new UsageException("cannot read " + CommandRunner.message(e));
@@ -55,19 +53,11 @@ final class TransactionFile {
         }
     }
 
-    private static byte[] content(Path file, InputStream in) throws IOException {
-        byte[] content = in.readNBytes(BYTES_MAX + 1);
-        if (content.length > BYTES_MAX) {
-            throw new UsageException(file + " exceeds the limit of " + BYTES_MAX + " bytes");
-        }
-        return content;
-    }
-
     private void take(Path file, TextLines lines) throws IOException {
         int number = 1;
         try {
             for (String line = lines.next(); line != null; line = lines.next()) {
-                take(Words.of(line));
+                take(LineTokenizer.of(line));
                 number++;
             }
         } catch (UsageException | KvException e) {

@@ -9,12 +9,10 @@ import io.quorate.kv.client.KvWatch;
 import io.quorate.server.json.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code quorate kv watch}. */
 @Command(
@@ -25,12 +23,8 @@ import picocli.CommandLine.ParentCommand;
             "Shows each change once and in order, even when nodes fail; exit code 1 if some"
                     + " changes are no longer kept."
         },
-        mixinStandardHelpOptions = true,
-        footerHeading = "%nExample:%n",
         footer = "  quorate kv watch user- --from 1 --json")
-final class WatchCommand implements Callable<Integer> {
-
-    @ParentCommand private KvCommandGroup kv = new KvCommandGroup();
+final class WatchCommand extends KvCommand {
 
     @Parameters(index = "0", paramLabel = "PREFIX", arity = "0..1")
     private String prefix = "";
@@ -65,7 +59,7 @@ final class WatchCommand implements Callable<Integer> {
     }
 
     private int show(KvWatch watch, long most) throws IOException {
-        ReaderWatch reader = ReaderWatch.of(kv::hasReader);
+        ClosedPipeWatcher reader = ClosedPipeWatcher.of(kv::hasReader);
         try {
             return EndedByShutdown.run(
                     () -> {

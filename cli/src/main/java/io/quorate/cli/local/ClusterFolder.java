@@ -1,18 +1,16 @@
 package io.quorate.cli.local;
 
 import io.quorate.api.NodeId;
+import io.quorate.api.support.DurableFiles;
 import io.quorate.kv.protocol.KvRole;
 import io.quorate.process.SameJava;
 import io.quorate.server.config.PlainPath;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -28,21 +26,25 @@ import java.util.stream.Stream;
  * data/            their data
  * log/node-N.log   their output
  * run/node-N.pid   the numbers of their processes
+ * run/node-N.exit  why they exited
  * run/warnings     the warnings about the config that the last start has told
  * </pre>
  */
 public final class ClusterFolder {
 
     /** The variable that names the folder of the cluster that commands mean. */
-    public static final String VARIABLE = "QUORATE_DIR";
+    public static final String DIR_VARIABLE = "QUORATE_DIR";
 
     /** The variable that names a cluster by its endpoints instead. */
-    public static final String OTHER_VARIABLE = "QUORATE_ENDPOINTS";
+    public static final String ENDPOINTS_VARIABLE = "QUORATE_ENDPOINTS";
 
     /** The folder that commands create and use by default. */
-    public static final Path AT_HAND = Path.of("quorate-cluster");
+    public static final Path DEFAULT_PATH = Path.of("quorate-cluster");
 
     private static final Pattern PID_FILE = Pattern.compile("node-([1-9][0-9]*)[.]pid");
+
+    private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
+    private static final long POLL_MILLIS = 20;
 
     private final Path folder;
 
@@ -94,7 +96,7 @@ public final class ClusterFolder {
     }
 
     /** Whether there is a config in it. */
-    public boolean isMade() {
+    public boolean hasConfig() {
         return Files.exists(config());
     }
 
@@ -111,46 +113,32 @@ public final class ClusterFolder {
         Path told = run().resolve("warnings");
         List<String> known = Files.exists(told) ? Files.readAllLines(told) : List.of();
         if (!known.equals(warnings)) {
-            Folders.create(run());
+            DurableFiles.createDirectories(run());
             Files.write(told, warnings);
         }
         return warnings.stream().filter(warning -> !known.contains(warning)).toList();
     }
 
-    /** Something that starts or stops nodes. */
-    public interface Task {
-        int run() throws IOException, InterruptedException;
-    }
-
     /**
      * Runs a task that starts or stops nodes; only one command can do so at a time.
      *
-     * @throws IllegalStateException if another command does so now; the task was not started
+     * @throws IllegalStateException if another command holds the lock; the task was not started
      */
-    public int exclusively(Task task) throws IOException, InterruptedException {
-        Folders.create(run());
-        try (FileChannel channel =
-                FileChannel.open(
-                        run().resolve("lock"),
-                        StandardOpenOption.CREATE,
-                        StandardOpenOption.WRITE)) {
-            if (!isTaken(channel)) {
-                throw new IllegalStateException(
-                        "another command starts or stops the nodes of "
-                                + folder
-                                + " at this moment");
-            }
-            return task.run();
-        }
+    public int exclusively(Folders.Task<Integer, InterruptedException> task)
+            throws IOException, InterruptedException {
+        String busy = "another command starts or stops the nodes of " + folder + " at this moment";
+        return Folders.locked(run(), busy, task);
     }
 
-    private static boolean isTaken(FileChannel channel) throws IOException {
-        try {
-            return channel.tryLock() != null;
-        } catch (OverlappingFileLockException e) {
-            // This process holds the lock.
-            return false;
-        }
+    /** Why the last process of a node exited; empty if it gave no reason, as when it was killed. */
+    public Optional<String> exitReason(NodeId node) throws IOException {
+        return Files.exists(exitFile(node))
+                ? ExitReason.read(exitFile(node))
+                : ServerOutput.reasonOfOlderBuild(log(node));
+    }
+
+    private Path exitFile(NodeId node) {
+        return run().resolve("node-" + node + ".exit");
     }
 
     /** Whether {@link #start} was called for a node, and {@link #stop} was not since. */
@@ -180,9 +168,9 @@ public final class ClusterFolder {
      * @param main the class that runs a node, given {@code serve --config=FILE --node=N}
      */
     public ProcessHandle start(NodeId node, Class<?> main) throws IOException {
-        Folders.create(logs());
-        Folders.create(run());
-        List<String> command = SameJava.command(main);
+        DurableFiles.createDirectories(logs());
+        DurableFiles.createDirectories(run());
+        List<String> command = SameJava.command(main, ExitReason.prepare(exitFile(node)));
         command.addAll(PidFile.arguments(config(), node));
         Process process = ServerLaunch.startDetached(command, log(node));
         try {
@@ -200,33 +188,21 @@ public final class ClusterFolder {
      *
      * @return whether it ended on request
      */
-    public boolean stop(NodeId node, ProcessHandle process, long deadlineNanos)
+    public boolean stop(NodeId node, ProcessHandle process, Deadline deadline)
             throws IOException, InterruptedException {
         process.destroy();
-        boolean ended = awaitEnd(process, deadlineNanos);
+        boolean ended = deadline.await(POLL_MILLIS, () -> !PidFile.runs(process));
         if (!ended) {
-            process.destroyForcibly();
-            awaitEnd(process, System.nanoTime() + TimeUnit.SECONDS.toNanos(10));
+            kill(process);
         }
-        pidFile(node).remove();
+        forget(node);
         return ended;
     }
 
     /** Kills the process of a node. Its PID file stays, so that the next start reports the kill. */
-    public void kill(NodeId node, ProcessHandle process) throws InterruptedException {
+    public void kill(ProcessHandle process) throws InterruptedException {
         process.destroyForcibly();
-        awaitEnd(process, System.nanoTime() + TimeUnit.SECONDS.toNanos(10));
-    }
-
-    private static boolean awaitEnd(ProcessHandle process, long deadlineNanos)
-            throws InterruptedException {
-        while (PidFile.runs(process)) {
-            if (System.nanoTime() - deadlineNanos >= 0) {
-                return false;
-            }
-            Thread.sleep(20);
-        }
-        return true;
+        Deadline.after(KILL_TIMEOUT).await(POLL_MILLIS, () -> !PidFile.runs(process));
     }
 
     /** Forgets the process of a node that does not run. */

@@ -7,15 +7,16 @@ import io.quorate.process.UnusedPorts;
 import io.quorate.server.config.ClientProtocols;
 import io.quorate.server.config.Config;
 import io.quorate.server.config.ConfigReader;
-import io.quorate.server.config.Mistake;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.NodeConfigs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * A cluster whose nodes all listen on this machine and keep everything in one directory.
@@ -42,45 +43,40 @@ public record LocalClusterConfig(
     /**
      * Its config file, with ports that are free now.
      *
-     * @param pages whether each node shows the cluster to people, over HTTP
+     * @param pages whether each node serves the status page over HTTP
      */
     public String toml(Path directory, boolean pages) throws IOException {
         StringBuilder toml = new StringBuilder();
-        toml.append("[log]\nlevel = \"warn\"\n[cluster]\nname = " + quoted(name) + "\n");
+        toml.append("[log]\nlevel = \"warn\"\n[cluster]\n" + setting("name", name));
         boolean networked = Providers.transports().named(transport).crossesProcesses();
         List<KvFrontEndProvider> protocols = ClientProtocols.further();
-        int portsOfNode = 3 + protocols.size();
-        List<Integer> ports = UnusedPorts.find(portsOfNode * nodes);
-        for (int i = 0; i < nodes; i++) {
-            int port = portsOfNode * i;
-            String address =
-                    networked
-                            ? "localhost:" + ports.get(port + 1)
-                            : directory.getFileName() + "/" + (i + 1);
-            toml.append("[[cluster.members]]\n")
-                    .append("id = " + (i + 1) + "\n")
-                    .append("address = " + quoted(address) + "\n")
-                    .append("client_address = " + quoted("localhost:" + ports.get(port)) + "\n");
+        Iterator<String> free =
+                UnusedPorts.find((3 + protocols.size()) * nodes).stream()
+                        .map(port -> "localhost:" + port)
+                        .iterator();
+        for (int id = 1; id <= nodes; id++) {
+            toml.append("[[cluster.members]]\nid = " + id + "\n");
+            toml.append(
+                    setting(
+                            "address",
+                            networked ? free.next() : directory.getFileName() + "/" + id));
+            toml.append(setting("client_address", free.next()));
             if (pages) {
-                int last = ports.get(port + portsOfNode - 1);
-                toml.append("http_address = " + quoted("localhost:" + last) + "\n");
+                toml.append(setting("http_address", free.next()));
             }
-            for (int further = 0; further < protocols.size(); further++) {
-                toml.append(ClientProtocols.addressKey(protocols.get(further).name()))
-                        .append(
-                                " = "
-                                        + quoted("localhost:" + ports.get(port + 2 + further))
-                                        + "\n");
+            for (KvFrontEndProvider protocol : protocols) {
+                toml.append(setting(ClientProtocols.addressKey(protocol.name()), free.next()));
             }
         }
-        return toml.append("[consensus]\n")
-                .append("engine = " + quoted(engine) + "\n")
-                .append("transport = " + quoted(transport) + "\n")
-                .append("storage = " + quoted(storage) + "\n")
-                .append("[kv]\nstore = " + quoted(store) + "\n")
-                .append("[server]\ndata_dir = " + quoted(directory.resolve("data").toString()))
-                .append("\n")
+        return toml.append("[consensus]\n" + setting("engine", engine))
+                .append(setting("transport", transport) + setting("storage", storage))
+                .append("[kv]\n" + setting("store", store))
+                .append("[server]\n" + setting("data_dir", directory.resolve("data").toString()))
                 .toString();
+    }
+
+    private static String setting(String key, String value) {
+        return key + " = " + quoted(value) + "\n";
     }
 
     /**
@@ -93,14 +89,10 @@ public record LocalClusterConfig(
         Files.writeString(file, toml);
         Config config = new ConfigReader().read(file, Map.of(), sets);
         if (!config.mistakes().isEmpty()) {
-            StringBuilder message = new StringBuilder();
-            for (Mistake mistake : config.mistakes()) {
-                message.append(message.length() == 0 ? "" : System.lineSeparator())
-                        .append(mistake.key())
-                        .append(' ')
-                        .append(mistake.problem());
-            }
-            throw new IllegalArgumentException(message.toString());
+            throw new IllegalArgumentException(
+                    config.mistakes().stream()
+                            .map(mistake -> mistake.key() + " " + mistake.problem())
+                            .collect(Collectors.joining(System.lineSeparator())));
         }
         return config;
     }

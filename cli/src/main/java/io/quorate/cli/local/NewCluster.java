@@ -1,28 +1,24 @@
 package io.quorate.cli.local;
 
+import com.google.common.io.MoreFiles;
 import io.quorate.api.ClusterId;
 import io.quorate.api.HostPort;
 import io.quorate.api.Providers;
-import io.quorate.api.TransportProvider;
-import io.quorate.cli.tls.CertificateAuthority;
+import io.quorate.api.support.DurableFiles;
 import io.quorate.process.UnusedPorts;
 import io.quorate.server.config.Config;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * The properties of a cluster that does not exist yet.
@@ -78,11 +74,8 @@ public record NewCluster(
         }
         if (nodes < 1 || spares < 0) {
             throw new IllegalArgumentException(
-                    "a cluster of "
-                            + nodes
-                            + " nodes and "
-                            + spares
-                            + " spare ones makes no sense");
+                    "a cluster of %s nodes and %s spare ones makes no sense"
+                            .formatted(nodes, spares));
         }
     }
 
@@ -97,52 +90,44 @@ public record NewCluster(
      * @throws IllegalStateException if a config exists and may not be replaced
      */
     public Config writeTo(ClusterFolder folder, boolean over) throws IOException {
-        if (folder.isMade() && !over) {
+        if (folder.hasConfig() && !over) {
             throw new IllegalStateException(
                     folder.config() + " is there already, and stays as it is");
         }
         new ClusterId(name);
-        TransportProvider chosen = Providers.transports().named(transport);
-        if (!chosen.crossesProcesses()) {
+        if (!Providers.transports().named(transport).crossesProcesses()) {
             throw new IllegalArgumentException(
                     "transport '" + transport + "' does not cross processes");
         }
-        if (tls && chosen.settings().stream().noneMatch(s -> s.key().equals("tls_certificate"))) {
+        if (tls && !NodeCertificates.isSupportedBy(transport)) {
             throw new IllegalArgumentException("transport '" + transport + "' has no TLS");
         }
         boolean existed = Files.exists(folder.path());
-        Folders.create(folder.path());
+        DurableFiles.createDirectories(folder.path());
         Path temporary = folder.path().resolve("quorate.toml.tmp");
         try {
-            Config config = LocalClusterConfig.read(temporary, toml(folder), List.of());
+            String toml = toml(folder);
+            Config config = LocalClusterConfig.read(temporary, toml, List.of());
             if (tls) {
-                issue(folder.tls());
+                NodeCertificates.issue(
+                        folder.tls(), name, CERTIFICATES_LAST, nodes + spares, this::hostsOf);
             }
             if (secure) {
-                new NewUsers(name).writeTo(folder);
+                NewUsers.writeTo(folder, name);
             }
-            Files.move(temporary, folder.config(), StandardCopyOption.REPLACE_EXISTING);
+            DurableFiles.write(folder.config(), toml);
             return config;
         } finally {
             Files.deleteIfExists(temporary);
-            if (!existed) {
-                removeIfEmpty(folder.path());
+            if (!existed && MoreFiles.listFiles(folder.path()).isEmpty()) {
+                Files.delete(folder.path());
             }
         }
-    }
-
-    private static void removeIfEmpty(Path folder) throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
-            if (files.findAny().isPresent()) {
-                return;
-            }
-        }
-        Files.delete(folder);
     }
 
     private String toml(ClusterFolder folder) throws IOException {
         Iterator<Integer> free = UnusedPorts.find((3 + furtherPorts.size()) * nodes).iterator();
-        List<ConfigText.MemberText> members = new ArrayList<>();
+        List<NewClusterToml.MemberText> members = new ArrayList<>();
         for (int i = 0; i < nodes; i++) {
             String host = hosts.size() == 1 ? hosts.get(0) : hosts.get(i);
             int step = hosts.size() == 1 ? i : 0;
@@ -151,7 +136,7 @@ public record NewCluster(
             Map<String, String> further = new TreeMap<>();
             furtherPorts.forEach((protocol, first) -> further.put(protocol, address.apply(first)));
             members.add(
-                    new ConfigText.MemberText(
+                    new NewClusterToml.MemberText(
                             i + 1,
                             address.apply(peerPort),
                             address.apply(clientPort),
@@ -159,12 +144,12 @@ public record NewCluster(
                             further));
         }
         requireOwnPorts(members);
-        return new ConfigText(this, members, folder).toString();
+        return new NewClusterToml(this, members, folder).toString();
     }
 
-    private static void requireOwnPorts(List<ConfigText.MemberText> members) {
+    private static void requireOwnPorts(List<NewClusterToml.MemberText> members) {
         Set<String> taken = new HashSet<>();
-        for (ConfigText.MemberText member : members) {
+        for (NewClusterToml.MemberText member : members) {
             for (String address : member.addresses()) {
                 if (!taken.add(address)) {
                     throw new IllegalArgumentException(
@@ -176,35 +161,8 @@ public record NewCluster(
         }
     }
 
-    private void issue(Path folder) throws IOException {
-        if (Files.isDirectory(folder)) {
-            Folders.remove(folder);
-        }
-        Folders.create(folder);
-        CertificateAuthority authority =
-                new CertificateAuthority("quorate " + name, CERTIFICATES_LAST);
-        authority.writeTo(folder.resolve("ca.crt"));
-        for (int id = 1; id <= nodes + spares; id++) {
-            authority.issue(
-                    folder.resolve(id + ".crt"),
-                    folder.resolve(id + ".key"),
-                    "quorate://" + name + "/node/" + id,
-                    names(id));
-        }
-    }
-
-    /** The certificate of a spare node is valid on the hosts of all others. */
-    private List<String> names(int id) {
-        Set<String> names = new LinkedHashSet<>();
-        if (hosts.size() == 1 || id > nodes) {
-            names.addAll(hosts);
-        } else {
-            names.add(hosts.get(id - 1));
-        }
-        if (names.contains("localhost")) {
-            names.add(InetAddress.getLoopbackAddress().getHostAddress());
-            names.add("::1");
-        }
-        return List.copyOf(names);
+    /** The hosts in a node's certificate. A spare node may run on the host of any other. */
+    private List<String> hostsOf(int id) {
+        return hosts.size() == 1 || id > nodes ? hosts : List.of(hosts.get(id - 1));
     }
 }

@@ -1,6 +1,7 @@
 package io.quorate.cli.local;
 
 import io.quorate.api.NodeId;
+import io.quorate.api.support.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
@@ -8,7 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -68,9 +68,7 @@ final class PidFile {
                         .startInstant()
                         .map(at -> Long.toString(at.toEpochMilli()))
                         .orElse("");
-        Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
-        Files.write(temporary, List.of(Long.toString(process.pid()), began));
-        Files.move(temporary, file, StandardCopyOption.REPLACE_EXISTING);
+        DurableFiles.write(file, process.pid() + "\n" + began + "\n");
     }
 
     /** The process, if it still runs. */

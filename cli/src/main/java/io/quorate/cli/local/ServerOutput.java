@@ -15,11 +15,11 @@ public final class ServerOutput {
     private static final int BYTES_READ_MAX = 64 << 10;
     private static final int LINES_TOLD_MAX = 5;
 
-    /** The line with which a command reports why it ends. */
+    /** The line with which nodes of older builds report why they exit. */
     private static final Pattern REASON =
             Pattern.compile("quorate: (?:node \\d+ has stopped[^:]*: )?(.+)");
 
-    /** Part of the line with which a node reports its start. */
+    /** Part of the line with which nodes of older builds report their start. */
     private static final String STARTED = " serves clients at ";
 
     private ServerOutput() {}
@@ -35,8 +35,11 @@ public final class ServerOutput {
         }
     }
 
-    /** Why the last server has ended; empty if it did not say so, as when it was killed. */
-    public static Optional<String> reason(Path said) {
+    /**
+     * Why the last server exited, for nodes of older builds, which record no {@link ExitReason}.
+     * Empty if it logged no reason, as when it was killed.
+     */
+    static Optional<String> reasonOfOlderBuild(Path said) {
         List<String> lines;
         try {
             lines = end(said);

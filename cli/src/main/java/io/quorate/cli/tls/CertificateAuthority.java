@@ -1,9 +1,9 @@
 package io.quorate.cli.tls;
 
+import io.quorate.api.support.DurableFiles;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.math.BigInteger;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
@@ -64,7 +64,7 @@ public final class CertificateAuthority {
 
     /** Writes the authority's own certificate, which all nodes must trust. */
     public void writeTo(Path file) throws IOException {
-        write(file, certificate);
+        DurableFiles.write(file, pem(certificate));
     }
 
     /**
@@ -95,9 +95,8 @@ public final class CertificateAuthority {
                         }));
         X509Certificate signed =
                 sign(builder, new BasicConstraints(false), new KeyUsage(KeyUsage.digitalSignature));
-        OwnerFiles.create(keyFile);
-        write(keyFile, new JcaPKCS8Generator(own.getPrivate(), null));
-        write(certificateFile, signed);
+        SecretFiles.write(keyFile, pem(new JcaPKCS8Generator(own.getPrivate(), null)));
+        DurableFiles.write(certificateFile, pem(signed));
     }
 
     private static GeneralName hostName(String host) {
@@ -160,11 +159,11 @@ public final class CertificateAuthority {
         }
     }
 
-    private static void write(Path file, Object what) throws IOException {
+    private static String pem(Object what) throws IOException {
         StringWriter text = new StringWriter();
         try (JcaPEMWriter pem = new JcaPEMWriter(text)) {
             pem.writeObject(what);
         }
-        Files.writeString(file, text.toString());
+        return text.toString();
     }
 }

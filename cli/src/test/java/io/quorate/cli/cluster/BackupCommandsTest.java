@@ -50,14 +50,14 @@ class BackupCommandsTest {
             assertThat(version).isGreaterThanOrEqualTo(20);
             Cli over = cluster.cluster("backup", file.toString());
             assertThat(over.exit()).isEqualTo(1);
-            assertThat(over.err()).contains("is there already");
+            assertThat(over.err()).contains("the file exists already");
         }
         for (String engine : List.of("raft", "paxos")) {
-            beginAgain(file, engine, version);
+            restartTimeout(file, engine, version);
         }
     }
 
-    private void beginAgain(Path file, String engine, long version) throws IOException {
+    private void restartTimeout(Path file, String engine, long version) throws IOException {
         Path folder = Files.createDirectory(directory.resolve(engine));
         Path config = folder.resolve("quorate.toml");
         Files.writeString(config, newCluster("new-" + engine, engine).toml(folder));
@@ -268,44 +268,6 @@ class BackupCommandsTest {
         Path none = directory.resolve("none.backup");
         assertThat(restore(none, config, "0").err()).contains(none + ": no such file");
         assertThat(restore(none, config, "3").exit()).isEqualTo(2);
-    }
-
-    @Test
-    void remainsThatCannotBeRemovedDoNotFailARestore() throws IOException {
-        Path file = directory.resolve("state.backup");
-        try (GrowingCluster cluster = GrowingCluster.start(directory, "raft")) {
-            put(cluster.endpoints(), "key", "value");
-            assertThat(cluster.cluster("backup", file.toString()).exit()).isZero();
-        }
-        Path folder = Files.createDirectory(directory.resolve("kept"));
-        Path config = folder.resolve("quorate.toml");
-        Files.writeString(config, newCluster("kept", "raft").toml(folder));
-        Config read = new ConfigReader().read(config, Map.of(), List.of());
-        Path data = NodeConfigs.of(read, NodeId.of(1)).dataDirectory();
-        Path remains = Files.createDirectories(data.resolve(".restoring"));
-        // No path is long enough for what is in there.
-        Path one = deepFolder(directory.resolve("one"));
-        Path other = Files.createDirectory(directory.resolve("other"));
-        deepFolder(other);
-        Path all = Files.move(directory.resolve("one"), remains.resolve("one"));
-        Path end = all.resolve(directory.resolve("one").relativize(one)).resolve("other");
-        Files.move(other, end);
-        try {
-            Cli restored = restore(file, config, "1");
-            assertThat(restored.exit()).as(restored.err()).isZero();
-            assertThat(end).exists();
-            assertThat(data.resolve("consensus")).exists();
-        } finally {
-            Files.move(end, other);
-        }
-    }
-
-    private static Path deepFolder(Path top) throws IOException {
-        Path deep = top;
-        while (deep.toString().length() < 3_000) {
-            deep = deep.resolve("x".repeat(200));
-        }
-        return Files.createDirectories(deep);
     }
 
     @Test

@@ -8,7 +8,6 @@ import io.quorate.kv.v1.StatusReply;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -52,7 +51,7 @@ class NodeRepliesTest {
         NodeReplies nodes = new NodeReplies(new TreeMap<>(), new TreeMap<>());
         nodes.replies().put("localhost:50051", first);
         nodes.replies().put("localhost:50052", first.toBuilder().setNode(2).build());
-        assertThat(nodes.furtherMembers()).containsExactly("quorate-3:50051");
+        assertThat(nodes.missingMembers()).containsExactly("quorate-3:50051");
     }
 
     /** Node 2 of two, which has lost node 1. */
@@ -86,9 +85,9 @@ class NodeRepliesTest {
 
     @Test
     void aStartIsAdvisedOnlyWhereItHelps() {
-        assertThat(StatusText.advice(left(), node -> Optional.of("start " + node), ""))
-                .contains("start what is down: start 1");
-        assertThat(StatusText.advice(left(), node -> Optional.empty(), " --dir d"))
+        assertThat(StatusText.advice(left(), node -> node == 1, " --dir d"))
+                .contains("start what is down: quorate up --dir d");
+        assertThat(StatusText.advice(left(), node -> false, " --dir d"))
                 .contains("see why: quorate cluster explain --dir d");
     }
 

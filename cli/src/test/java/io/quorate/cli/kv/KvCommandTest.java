@@ -396,7 +396,7 @@ class KvCommandTest extends StandaloneNode {
                 .contains("{\"keyHex\":\"00ff\",\"valueHex\":\"fe80\"}");
         assertThat(kv("export").lines()).isEqualTo(lines);
         assertThat(kv("export", "--prefix", "e", "--cf", "default").lines()).hasSize(1);
-        assertThat(kv("export", file.toString()).err()).contains("there is such a file already");
+        assertThat(kv("export", file.toString()).err()).contains("the file exists already");
 
         kv("drop-cf", "users");
         kv("delete-range", "--all");

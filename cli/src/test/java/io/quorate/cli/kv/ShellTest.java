@@ -71,7 +71,7 @@ class ShellTest extends StandaloneNode {
         Path file = directory.resolve("one.jsonl");
         Files.writeString(file, "{\"key\":\"a\",\"value\":\"1\"}\n");
         Cli refused = piped("begin", "import " + file, "abort", "get a");
-        assertThat(refused.err()).contains("an import is no part of a transaction");
+        assertThat(refused.err()).contains("an import is not possible in a transaction");
         assertThat(kv("list").out()).isEmpty();
         assertThat(piped("import " + file, "get a").out()).contains("1");
     }

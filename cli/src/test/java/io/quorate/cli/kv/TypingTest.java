@@ -102,19 +102,19 @@ class TypingTest extends StandaloneNode {
 
     @Test
     void whatATerminalShowsCanBeTypedAgain() {
-        assertThat(Words.shown("hello \"world\"")).isEqualTo("hello \"world\"");
-        assertThat(Words.shown("a\nb")).isEqualTo("\"a\\nb\"");
-        assertThat(Words.shown(ByteText.of(new byte[] {(byte) 0xFF, 7})))
+        assertThat(LineTokenizer.shown("hello \"world\"")).isEqualTo("hello \"world\"");
+        assertThat(LineTokenizer.shown("a\nb")).isEqualTo("\"a\\nb\"");
+        assertThat(LineTokenizer.shown(ByteText.of(new byte[] {(byte) 0xFF, 7})))
                 .isEqualTo("\"\\xff\\x07\"");
         Random random = new Random(1);
         for (int run = 0; run < 10_000; run++) {
             byte[] bytes = new byte[random.nextInt(6)];
             random.nextBytes(bytes);
             String word = ByteText.of(bytes);
-            assertThat(ByteText.bytes(Words.of("put " + Words.quoted(word)).get(1)))
+            assertThat(ByteText.bytes(LineTokenizer.of("put " + LineTokenizer.quoted(word)).get(1)))
                     .isEqualTo(bytes);
-            String shown = Words.shown(word);
-            assertThat(shown.equals(word) ? bytes : ByteText.bytes(Words.of(shown).get(0)))
+            String shown = LineTokenizer.shown(word);
+            assertThat(shown.equals(word) ? bytes : ByteText.bytes(LineTokenizer.of(shown).get(0)))
                     .isEqualTo(bytes);
         }
     }

@@ -2,6 +2,7 @@ package io.quorate.cli.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.NodeId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,13 +22,34 @@ class ServerOutputTest {
     @Test
     void reasonIsThatOfTheLastServer() throws IOException {
         String stopped = "quorate: node 2 has stopped, start it again: storage failed: disk\n";
-        assertThat(ServerOutput.reason(said(STARTED + stopped + "12:00 INFO node 2 has stopped\n")))
+        assertThat(
+                        ServerOutput.reasonOfOlderBuild(
+                                said(STARTED + stopped + "12:00 INFO node 2 has stopped\n")))
                 .contains("storage failed: disk");
-        assertThat(ServerOutput.reason(said(STARTED + stopped + STARTED + "12:01 INFO killed\n")))
+        assertThat(
+                        ServerOutput.reasonOfOlderBuild(
+                                said(STARTED + stopped + STARTED + "12:01 INFO killed\n")))
                 .isEmpty();
-        assertThat(ServerOutput.reason(said(STARTED + "quorate: corrupt: 1.wal at offset 0\n")))
+        assertThat(
+                        ServerOutput.reasonOfOlderBuild(
+                                said(STARTED + "quorate: corrupt: 1.wal at offset 0\n")))
                 .contains("corrupt: 1.wal at offset 0");
-        assertThat(ServerOutput.reason(directory.resolve("none"))).isEmpty();
+        assertThat(ServerOutput.reasonOfOlderBuild(directory.resolve("none"))).isEmpty();
+    }
+
+    @Test
+    void aRecordedReasonTakesPrecedenceOverTheLog() throws IOException {
+        ClusterFolder folder = new ClusterFolder(directory);
+        NodeId node = NodeId.of(2);
+        Files.createDirectories(directory.resolve("log"));
+        Files.writeString(folder.log(node), STARTED + "quorate: from the log\n");
+        assertThat(folder.exitReason(node)).contains("from the log");
+
+        Path recorded = Files.createDirectories(directory.resolve("run")).resolve("node-2.exit");
+        ExitReason.prepare(recorded);
+        assertThat(folder.exitReason(node)).as("killed").isEmpty();
+        Files.writeString(recorded, "storage failed\n");
+        assertThat(folder.exitReason(node)).contains("storage failed");
     }
 
     @Test

@@ -1,0 +1,162 @@
+package io.quorate.cli;
+
+import io.quorate.api.NodeId;
+import io.quorate.cli.local.Deadline;
+import io.quorate.cli.local.ServerOutput;
+import io.quorate.kv.client.KvClient;
+import io.quorate.kv.health.NodeHealth;
+import io.quorate.kv.v1.StatusReply;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Waits until the processes of a cluster serve clients and agree on the leader. Does not wait for
+ * nodes that have failed.
+ */
+final class ClusterStartup {
+    private static final long POLL_MILLIS = 100;
+
+    private final LocalCluster cluster;
+    private final Map<NodeId, ProcessHandle> running;
+    private final TreeMap<NodeId, String> failed;
+    private final TreeMap<NodeId, String> waiting = new TreeMap<>();
+    private final Set<NodeId> notAdded = new TreeSet<>();
+
+    /**
+     * @param running the processes that {@code quorate up} manages
+     * @param failed the reason for each node that cannot take part; this class adds to it
+     */
+    ClusterStartup(
+            LocalCluster cluster,
+            Map<NodeId, ProcessHandle> running,
+            TreeMap<NodeId, String> failed) {
+        this.cluster = cluster;
+        this.running = running;
+        this.failed = failed;
+    }
+
+    /**
+     * Waits until every node either follows the leader or has failed.
+     *
+     * @return the leader
+     * @throws IllegalStateException if no majority of voters is left, or no leader appears in time
+     */
+    NodeId await(Duration timeout) throws InterruptedException {
+        Deadline deadline = Deadline.after(timeout);
+        Set<NodeId> voters = cluster.voters();
+        TreeMap<NodeId, KvClient> clients = new TreeMap<>();
+        try {
+            cluster.endpoints().keySet().forEach(node -> clients.put(node, cluster.connect(node)));
+            while (true) {
+                Optional<NodeId> leader = poll(clients, voters);
+                if (leader.isPresent() && waiting.isEmpty()) {
+                    return leader.get();
+                }
+                long alive = voters.stream().filter(node -> !failed.containsKey(node)).count();
+                if (2 * alive <= voters.size()) {
+                    throw new IllegalStateException(
+                            "too few voters are left for a leader" + lines(failed));
+                }
+                if (!deadline.pause(POLL_MILLIS)) {
+                    return leader.orElseThrow(() -> noLeader(timeout));
+                }
+            }
+        } finally {
+            clients.values().forEach(KvClient::close);
+        }
+    }
+
+    /** The nodes that run but do not follow the leader yet, with the reason for each. */
+    Map<NodeId, String> waiting() {
+        return waiting;
+    }
+
+    /** The learners in the config that run, but have not been added to the membership. */
+    Set<NodeId> notAdded() {
+        return notAdded;
+    }
+
+    private IllegalStateException noLeader(Duration timeout) {
+        TreeMap<NodeId, String> all = new TreeMap<>(waiting);
+        all.putAll(failed);
+        Path logs = cluster.folder().path().resolve("log");
+        return new IllegalStateException(
+                "there is no leader after %s s; see the logs in %s%s"
+                        .formatted(timeout.toSeconds(), logs, lines(all)));
+    }
+
+    private static String lines(Map<NodeId, String> problems) {
+        StringBuilder lines = new StringBuilder();
+        problems.forEach((node, why) -> lines.append("%nnode %s: %s".formatted(node, why)));
+        return lines.toString();
+    }
+
+    /** Requests the status of all nodes. Returns the leader, if there is one. */
+    private Optional<NodeId> poll(TreeMap<NodeId, KvClient> clients, Set<NodeId> voters) {
+        TreeMap<NodeId, StatusReply> replies = new TreeMap<>();
+        waiting.clear();
+        notAdded.clear();
+        for (Map.Entry<NodeId, KvClient> client : clients.entrySet()) {
+            NodeId node = client.getKey();
+            status(node, client.getValue()).ifPresent(reply -> replies.put(node, reply));
+        }
+        Optional<StatusReply> leader =
+                replies.values().stream()
+                        .filter(StatusReply::getLeading)
+                        .max((a, b) -> Long.compareUnsigned(a.getEpoch(), b.getEpoch()));
+        for (StatusReply reply : replies.values()) {
+            NodeId node = NodeId.of(reply.getNode());
+            if (!voters.contains(node) && leader.isPresent() && !isMember(node, leader.get())) {
+                notAdded.add(node);
+            } else if (leader.isEmpty() || reply.getLeader() != leader.get().getNode()) {
+                waiting.put(node, reply.getExplanation());
+            }
+        }
+        return leader.map(reply -> NodeId.of(reply.getNode()));
+    }
+
+    private static boolean isMember(NodeId node, StatusReply leader) {
+        return leader.getNode() == node.value()
+                || leader.getMembersList().stream()
+                        .anyMatch(member -> member.getNode() == node.value());
+    }
+
+    /** The status of a node. Empty if it has failed or does not answer, which is then recorded. */
+    private Optional<StatusReply> status(NodeId node, KvClient client) {
+        if (failed.containsKey(node)) {
+            return Optional.empty();
+        }
+        ProcessHandle process = running.get(node);
+        if (process != null && !process.isAlive()) {
+            String output = ServerOutput.lastLines(cluster.folder().log(node));
+            return fail(node, "its process has exited; its last output:%n%s".formatted(output));
+        }
+        StatusReply reply;
+        try {
+            reply = client.status(false).join();
+        } catch (RuntimeException e) {
+            waiting.put(node, "does not answer yet");
+            return Optional.empty();
+        }
+        if (!reply.getCluster().equals(cluster.name()) || reply.getNode() != node.value()) {
+            return fail(
+                    node,
+                    "another server is at %s: node %s of cluster %s"
+                            .formatted(
+                                    cluster.endpoint(node), reply.getNode(), reply.getCluster()));
+        }
+        return NodeHealth.of(reply).isStopped()
+                ? fail(node, reply.getExplanation())
+                : Optional.of(reply);
+    }
+
+    private Optional<StatusReply> fail(NodeId node, String reason) {
+        failed.put(node, reason);
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,62 @@
+package io.quorate.cli.backup;
+
+import io.quorate.api.support.DurableFiles;
+import io.quorate.cli.tls.SecretFiles;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.UUID;
+
+/**
+ * A new file that is written under a temporary name, and renamed when it is complete and durable,
+ * so that a partial file is never mistaken for a complete one. Only its owner may read it.
+ */
+public final class StagedFile implements AutoCloseable {
+    private final Path file;
+    private final Path temporary;
+    private final FileOutputStream out;
+
+    /**
+     * @throws FileAlreadyExistsException if the file exists
+     */
+    public StagedFile(Path path) throws IOException {
+        this.file = path.toAbsolutePath();
+        if (Files.exists(file)) {
+            throw new FileAlreadyExistsException(path.toString());
+        }
+        if (!Files.isDirectory(file.resolveSibling(""))) {
+            throw new NoSuchFileException(file.resolveSibling("").toString());
+        }
+        // Unique, so that concurrent or interrupted commands do not collide with this one.
+        this.temporary =
+                file.resolveSibling(file.getFileName() + "." + UUID.randomUUID() + ".part");
+        SecretFiles.create(temporary);
+        temporary.toFile().deleteOnExit();
+        this.out = new FileOutputStream(temporary.toFile());
+    }
+
+    /** The content, unbuffered. The caller must not close it. */
+    public OutputStream out() {
+        return out;
+    }
+
+    /** Syncs the content, and gives the file its final name. */
+    public void publish() throws IOException {
+        out.getFD().sync();
+        out.close();
+        // Not DurableFiles.move, which would replace a file that was created in the meantime.
+        Files.move(temporary, file);
+        DurableFiles.syncDirectory(file.resolveSibling(""));
+    }
+
+    /** Deletes the temporary file, unless it was published. */
+    @Override
+    public void close() throws IOException {
+        out.close();
+        Files.deleteIfExists(temporary);
+    }
+}

@@ -1,0 +1,146 @@
+package io.quorate.cli.command;
+
+import io.quorate.api.HostPort;
+import io.quorate.kv.client.KvClientConfig;
+import io.quorate.kv.protocol.KvTls;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLHandshakeException;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
+
+/** Finds out why no node of a cluster has answered, by checking each port of the cluster. */
+final class ConnectionDiagnosis {
+
+    private static final int CONNECT_MILLIS = 1_000;
+    private static final int ANSWER_MILLIS = 500;
+
+    private static final KvTls DEFAULT_TRUST =
+            new KvTls(Optional.empty(), Optional.empty(), Optional.empty());
+    private static final Executor PROBES = DaemonThreads.named("probe");
+
+    private final KvClientConfig config;
+    private final Map<Cause, List<String>> endpoints = new EnumMap<>(Cause.class);
+
+    /** The reasons why a node does not answer; those that the user can fix at once come first. */
+    private enum Cause {
+        SPEAKS_TLS,
+        SPEAKS_NO_TLS,
+        UNTRUSTED,
+        REFUSED,
+        UNKNOWN_HOST,
+        UNREACHABLE,
+        SLOW
+    }
+
+    /** Probes all endpoints in parallel, and blocks until each has a result. */
+    ConnectionDiagnosis(KvClientConfig config) {
+        this.config = config;
+        Map<String, CompletableFuture<Cause>> causes = new LinkedHashMap<>();
+        for (String endpoint : config.endpoints()) {
+            causes.put(endpoint, CompletableFuture.supplyAsync(() -> cause(endpoint), PROBES));
+        }
+        causes.forEach(
+                (endpoint, cause) ->
+                        endpoints
+                                .computeIfAbsent(cause.join(), each -> new ArrayList<>())
+                                .add(endpoint));
+    }
+
+    /** The problem, in one line. */
+    String reason() {
+        List<String> parts = new ArrayList<>();
+        endpoints.forEach((cause, nodes) -> parts.add(text(cause, nodes)));
+        return String.join("; ", parts);
+    }
+
+    private String text(Cause cause, List<String> nodes) {
+        String all = String.join(", ", nodes);
+        return switch (cause) {
+            case SPEAKS_TLS -> all + " takes only TLS";
+            case SPEAKS_NO_TLS -> all + " does not speak TLS";
+            case UNTRUSTED -> "no trusted connection to " + all;
+            case REFUSED -> "no server at " + all + " (connection refused)";
+            case UNKNOWN_HOST -> "unknown host: " + all;
+            case UNREACHABLE -> "no connection to " + all;
+            case SLOW -> "no answer within " + seconds(config) + " s from " + all;
+        };
+    }
+
+    private static long seconds(KvClientConfig config) {
+        return Math.max(1, Math.round(config.timeout().toMillis() / 1e3));
+    }
+
+    /**
+     * What the user can do about the first cause.
+     *
+     * @param startable whether {@code quorate up} can start the cluster
+     * @param again the options that select the cluster in another command
+     */
+    String advice(boolean startable, String again) {
+        return switch (endpoints.keySet().iterator().next()) {
+            case SPEAKS_TLS ->
+                    "name the cluster's folder with --dir, or its authority with --tls-trust";
+            case SPEAKS_NO_TLS -> "leave out the options of TLS, or ask another port";
+            case UNTRUSTED -> "does --tls-trust name its authority? --verbose tells more";
+            case REFUSED ->
+                    startable
+                            ? "start the cluster: quorate up" + again
+                            : "is it started, and the port right?";
+            case UNKNOWN_HOST, UNREACHABLE -> "is the address right?";
+            case SLOW -> "look at it: quorate status" + again + "; --timeout gives it more time";
+        };
+    }
+
+    private Cause cause(String endpoint) {
+        HostPort node = HostPort.findLenient(endpoint).orElseThrow();
+        try (Socket socket = new Socket()) {
+            InetSocketAddress address = new InetSocketAddress(node.host(), node.port());
+            if (address.isUnresolved()) {
+                return Cause.UNKNOWN_HOST;
+            }
+            socket.connect(address, CONNECT_MILLIS);
+            return handshake(socket, node);
+        } catch (ConnectException e) {
+            return Cause.REFUSED;
+        } catch (IOException e) {
+            return Cause.UNREACHABLE;
+        }
+    }
+
+    /** Attempts a TLS handshake, to find out whether the port and the client agree about TLS. */
+    private Cause handshake(Socket socket, HostPort node) throws IOException {
+        Optional<KvTls> tls = config.security().tls();
+        boolean clientUsesTls = tls.isPresent();
+        SSLSocketFactory factory = tls.orElse(DEFAULT_TRUST).sslContext().getSocketFactory();
+        socket.setSoTimeout(ANSWER_MILLIS);
+        try (SSLSocket secured =
+                (SSLSocket) factory.createSocket(socket, node.host(), node.port(), true)) {
+            secured.startHandshake();
+            return clientUsesTls ? Cause.SLOW : Cause.SPEAKS_TLS;
+        } catch (SSLHandshakeException e) {
+            // The port has closed the connection, or presented an untrusted certificate.
+            if (e.getCause() instanceof EOFException) {
+                return Cause.SLOW;
+            }
+            return clientUsesTls ? Cause.UNTRUSTED : Cause.SPEAKS_TLS;
+        } catch (SSLException e) {
+            boolean isPlaintextReply = !(e.getCause() instanceof IOException);
+            return isPlaintextReply && clientUsesTls ? Cause.SPEAKS_NO_TLS : Cause.SLOW;
+        } catch (IOException e) {
+            return Cause.SLOW;
+        }
+    }
+}

@@ -1,0 +1,120 @@
+package io.quorate.cli.command;
+
+import io.quorate.kv.client.KvClientConfig;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ScopeType;
+
+/** The options that select a cluster and describe how to connect to it. */
+final class ConnectionOptions {
+    private static final int TIMEOUT_SECONDS = 10;
+    static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(TIMEOUT_SECONDS);
+
+    @Option(
+            names = "--endpoints",
+            scope = ScopeType.INHERIT,
+            paramLabel = "HOST:PORT",
+            description =
+                    "The nodes to connect to, separated by commas (default: $QUORATE_ENDPOINTS, or else"
+                            + " those of --dir).")
+    List<String> endpoints = new ArrayList<>();
+
+    @Option(
+            names = "--dir",
+            paramLabel = "DIR",
+            scope = ScopeType.INHERIT,
+            description =
+                    "The folder of a cluster, as 'quorate up' creates it. It supplies the endpoints,"
+                            + " the certificate authority and the admin token; other options take"
+                            + " precedence (default: $QUORATE_DIR, or else quorate-cluster, if it"
+                            + " exists, or else localhost).")
+    @Nullable Path directory;
+
+    @Option(
+            names = "--protocol",
+            paramLabel = "NAME",
+            scope = ScopeType.INHERIT,
+            completionCandidates = ProtocolNames.class,
+            description =
+                    "The client protocol: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
+    String protocol = KvClientConfig.DEFAULT_PROTOCOL;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "SECONDS",
+            scope = ScopeType.INHERIT,
+            description = "How long to wait for nodes (default: " + TIMEOUT_SECONDS + " s).")
+    @Nullable Integer timeoutSeconds;
+
+    @Option(
+            names = "--tls",
+            scope = ScopeType.INHERIT,
+            description = "Uses TLS, and trusts the JVM's default certificate authorities.")
+    boolean tls;
+
+    @Option(
+            names = "--tls-trust",
+            paramLabel = "FILE",
+            scope = ScopeType.INHERIT,
+            description = "Uses TLS, and trusts the authorities in this file (PEM or DER).")
+    @Nullable Path tlsTrust;
+
+    @Option(
+            names = "--tls-certificate",
+            paramLabel = "FILE",
+            scope = ScopeType.INHERIT,
+            description = "Uses TLS, and presents this certificate (PEM or DER).")
+    @Nullable Path tlsCertificate;
+
+    @Option(
+            names = "--tls-key",
+            paramLabel = "FILE",
+            scope = ScopeType.INHERIT,
+            description = "The private key of the certificate (PEM or DER), without a password.")
+    @Nullable Path tlsKey;
+
+    @Option(
+            names = "--token-file",
+            paramLabel = "FILE",
+            scope = ScopeType.INHERIT,
+            description =
+                    "The file with the token to send (default: $QUORATE_TOKEN_FILE, or the token in"
+                            + " $QUORATE_TOKEN).")
+    @Nullable Path tokenFile;
+
+    @Option(
+            names = "--plain-token",
+            scope = ScopeType.INHERIT,
+            description = "Sends the token to other machines even without TLS.")
+    boolean plainToken;
+
+    boolean namesCluster() {
+        return !endpoints.isEmpty() || directory != null;
+    }
+
+    boolean isTlsGiven() {
+        return tls || tlsTrust != null || tlsCertificate != null || tlsKey != null;
+    }
+
+    boolean isAnyGiven() {
+        return namesCluster()
+                || timeoutSeconds != null
+                || isTlsGiven()
+                || tokenFile != null
+                || plainToken
+                || !protocol.equals(KvClientConfig.DEFAULT_PROTOCOL);
+    }
+
+    /** The value of {@code --timeout}; empty if it was not given. */
+    Optional<Duration> timeout() {
+        if (timeoutSeconds != null && timeoutSeconds < 1) {
+            throw new UsageException("--timeout " + timeoutSeconds + " is less than 1");
+        }
+        return Optional.ofNullable(timeoutSeconds).map(Duration::ofSeconds);
+    }
+}

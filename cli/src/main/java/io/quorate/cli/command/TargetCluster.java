@@ -1,0 +1,129 @@
+package io.quorate.cli.command;
+
+import io.quorate.api.NodeId;
+import io.quorate.cli.local.ClusterFolder;
+import io.quorate.kv.client.KvClient;
+import io.quorate.kv.protocol.KvProtocol;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The cluster to which a command sends its requests. */
+public final class TargetCluster {
+    private final List<String> endpoints;
+    private final Optional<FolderAccess> folder;
+    private final String protocol;
+
+    /** Whether the user listed the endpoints, so that they do not come from the folder. */
+    private final boolean endpointsListed;
+
+    private TargetCluster(
+            Optional<List<String>> listed, Optional<FolderAccess> folder, String protocol) {
+        this.endpoints =
+                listed.or(() -> folder.map(found -> found.requireEndpoints(protocol)))
+                        .orElseGet(
+                                () ->
+                                        List.of(
+                                                "localhost:"
+                                                        + KvProtocol.named(protocol)
+                                                                .defaultPort()));
+        this.folder = folder;
+        this.protocol = protocol;
+        this.endpointsListed = listed.isPresent();
+    }
+
+    /**
+     * Finds the cluster. The first of these that names one wins: the options, the environment, the
+     * default folder. If none does, it is the node at the default port of this machine.
+     *
+     * @param typed the values of {@code --endpoints}
+     * @param directory the value of {@code --dir}
+     * @param defaultFolder the folder that {@code quorate up} creates by default
+     */
+    static TargetCluster find(
+            List<String> typed,
+            @Nullable Path directory,
+            String protocol,
+            Map<String, String> environment,
+            ClusterFolder defaultFolder) {
+        Optional<List<String>> listed =
+                typed.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(EndpointList.of("--endpoints", String.join(",", typed)));
+        Optional<Path> folder = Optional.ofNullable(directory);
+        if (listed.isEmpty() && folder.isEmpty()) {
+            listed =
+                    Variables.value(environment, ClusterFolder.ENDPOINTS_VARIABLE)
+                            .map(value -> EndpointList.of(ClusterFolder.ENDPOINTS_VARIABLE, value));
+            folder = Variables.value(environment, ClusterFolder.DIR_VARIABLE).map(Path::of);
+            if (listed.isPresent() && folder.isPresent()) {
+                throw new UsageException(
+                        "%s and %s each name a cluster: unset one of them"
+                                .formatted(
+                                        ClusterFolder.ENDPOINTS_VARIABLE,
+                                        ClusterFolder.DIR_VARIABLE));
+            }
+        }
+        return listed.isEmpty() && folder.isEmpty()
+                ? new TargetCluster(listed, FolderAccess.defaultFolder(defaultFolder), protocol)
+                : new TargetCluster(listed, folder.map(FolderAccess::of), protocol);
+    }
+
+    /** The addresses at which its nodes serve clients. */
+    public List<String> endpoints() {
+        return endpoints;
+    }
+
+    /** Its folder, with certificates and tokens; empty if only its endpoints are known. */
+    Optional<FolderAccess> folder() {
+        return folder;
+    }
+
+    /** Whether {@code quorate up} can start it: not if the user listed its endpoints. */
+    boolean isStartable() {
+        return !endpointsListed;
+    }
+
+    /** Whether {@code quorate up} started a node whose process has exited, and can restart it. */
+    public boolean canRestart(int node) {
+        return isStartable()
+                && folder.filter(found -> found.hasExited(NodeId.of(node))).isPresent();
+    }
+
+    /** The config file in its folder, if no member in that file has this client address. */
+    public Optional<Path> configWithout(String clientAddress) {
+        return folder.filter(found -> !clientAddress.isEmpty())
+                .filter(found -> !found.endpoints(protocol).contains(clientAddress))
+                .map(FolderAccess::configFile);
+    }
+
+    /** Whether the endpoints come from a config that names the cluster. */
+    boolean hasExpectedName() {
+        return !endpointsListed && folder.filter(found -> !found.cluster().isEmpty()).isPresent();
+    }
+
+    /**
+     * Checks that the nodes belong to the folder that supplied their endpoints, since another
+     * cluster may use these ports by now.
+     *
+     * @throws UsageException if they belong to another cluster
+     */
+    void requireExpectedName(KvClient client) {
+        if (!hasExpectedName()) {
+            return;
+        }
+        FolderAccess expected = folder.orElseThrow();
+        String found = client.status(false).join().getCluster();
+        if (!found.equals(expected.cluster())) {
+            throw new UsageException(
+                    "at %s runs cluster %s, and not %s of %s: nothing was done"
+                            .formatted(
+                                    String.join(", ", endpoints),
+                                    found,
+                                    expected.cluster(),
+                                    expected.path()));
+        }
+    }
+}

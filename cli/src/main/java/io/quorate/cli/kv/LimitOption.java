@@ -1,0 +1,20 @@
+package io.quorate.cli.kv;
+
+import picocli.CommandLine.Option;
+
+/** The largest number of entries to read, as an option. */
+final class LimitOption {
+
+    @Option(
+            names = "--limit",
+            paramLabel = "N",
+            defaultValue = "1000",
+            description =
+                    "The largest number of entries; 0 for all, as of one version (default:"
+                            + " ${DEFAULT-VALUE}).")
+    private int limit;
+
+    int get() {
+        return limit == 0 ? Integer.MAX_VALUE : limit;
+    }
+}

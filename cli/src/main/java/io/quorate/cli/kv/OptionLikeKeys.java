@@ -1,0 +1,114 @@
+package io.quorate.cli.kv;
+
+import io.quorate.cli.command.Subcommands;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+
+/**
+ * Allows keys and values that look like options, such as {@code -5}. A word at the place of a
+ * required key or value counts as one, unless it is an option of the command. After {@code --},
+ * every word counts as one.
+ */
+public final class OptionLikeKeys {
+
+    private static final Set<Class<?>> COMMANDS =
+            Set.of(
+                    GetCommand.class,
+                    PutCommand.class,
+                    DeleteCommand.class,
+                    DeleteRangeCommand.class);
+
+    private OptionLikeKeys() {}
+
+    /**
+     * The words of a command line, with {@code --} before keys and values that would otherwise be
+     * taken for options.
+     */
+    public static String[] marked(CommandLine root, String... words) {
+        CommandLine command = root;
+        int at = 0;
+        while (at < words.length && !command.getSubcommands().isEmpty()) {
+            CommandLine named = command.getSubcommands().get(words[at]);
+            at += named == null ? width(command.getCommandSpec(), words[at]) : 1;
+            command = named == null ? command : named;
+        }
+        CommandSpec spec = command.getCommandSpec();
+        if (!COMMANDS.contains(spec.userObject().getClass()) || isRequest(root, words)) {
+            return words;
+        }
+        while (at < words.length && isSetting(spec, words[at])) {
+            at += width(spec, words[at]);
+        }
+        int end = at + spec.positionalParameters().size();
+        if (end > words.length || isForPeople(spec, words, at)) {
+            return words;
+        }
+        // An unset variable of a shell omits a word; the next option must not take its place.
+        if (Arrays.stream(words, at, end).anyMatch(word -> isSetting(spec, word))) {
+            return words;
+        }
+        List<String> marked = new ArrayList<>(Arrays.asList(words).subList(0, at));
+        marked.addAll(Arrays.asList(words).subList(end, words.length));
+        marked.add("--");
+        marked.addAll(Arrays.asList(words).subList(at, end));
+        String[] all = marked.toArray(new String[0]);
+        return isRequest(root, all) && keys(root, all) == end - at ? all : words;
+    }
+
+    /**
+     * The number of keys and values in the words. If there are more than required, a word that
+     * looks like an option is probably a mistyped one.
+     */
+    private static int keys(CommandLine root, String... words) {
+        return Subcommands.parse(root, words).matchedPositionals().stream()
+                .mapToInt(each -> each.originalStringValues().size())
+                .sum();
+    }
+
+    /** Whether the words are complete, and request more than help. */
+    private static boolean isRequest(CommandLine root, String... words) {
+        try {
+            ParseResult parsed = Subcommands.parse(root, words);
+            boolean isComplete =
+                    !(parsed.commandSpec().userObject() instanceof PutCommand put)
+                            || put.isComplete();
+            return isComplete && !parsed.isUsageHelpRequested() && !parsed.isVersionHelpRequested();
+        } catch (ParameterException e) {
+            return false;
+        }
+    }
+
+    /** Whether a word is an option other than {@code --help} and {@code --version}. */
+    private static boolean isSetting(CommandSpec spec, String word) {
+        OptionSpec option = option(spec, word);
+        return option != null && !option.usageHelp() && !option.versionHelp();
+    }
+
+    /**
+     * Whether the first word may be a mistake rather than a key: a single {@code -h} requests help,
+     * and a mistyped option must not become the beginning of a deleted range.
+     */
+    private static boolean isForPeople(CommandSpec spec, String[] words, int first) {
+        return (words.length == first + 1 && option(spec, words[first]) != null)
+                || (spec.userObject() instanceof DeleteRangeCommand
+                        && words[first].startsWith("-"));
+    }
+
+    /** How many words an option takes with its value. */
+    private static int width(CommandSpec spec, String word) {
+        OptionSpec option = option(spec, word);
+        return option == null || option.arity().max() == 0 || word.contains("=") ? 1 : 2;
+    }
+
+    private static OptionSpec option(CommandSpec spec, String word) {
+        int end = word.indexOf('=');
+        return spec.findOption(end < 0 ? word : word.substring(0, end));
+    }
+}

@@ -1,0 +1,138 @@
+package io.quorate.cli.local;
+
+import io.quorate.server.config.ClientProtocols;
+import io.quorate.server.config.ConfigReader;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The config of a new cluster, with comments for those who change it. */
+final class NewClusterToml {
+
+    /** A member, as the config has it, with its further addresses by protocol. */
+    record MemberText(
+            int id,
+            String address,
+            String clientAddress,
+            String httpAddress,
+            Map<String, String> further) {
+
+        /** Where it listens. */
+        List<String> addresses() {
+            return Stream.concat(
+                            Stream.of(address, clientAddress, httpAddress),
+                            further.values().stream())
+                    .toList();
+        }
+    }
+
+    private final StringBuilder text = new StringBuilder();
+
+    NewClusterToml(NewCluster cluster, List<MemberText> members, ClusterFolder folder) {
+        line("# The config of all nodes of this cluster. The same file on every machine.");
+        line("# Start a node:  quorate serve --config quorate.toml --node 1");
+        line("# Every key, with its type and default:  quorate config keys");
+        line("# Look for mistakes after a change:  quorate config check quorate.toml");
+        line(ConfigReader.RELATIVE_PATHS + ", so its folder can be moved and copied.");
+        line("");
+        line("[cluster]");
+        line("# Keeps clusters apart: nodes and data of a cluster with another name are refused.");
+        key("name", cluster.name());
+        members.forEach(this::member);
+        line("");
+        line("# To add a node, list it here and in its own config:");
+        line("#   [[cluster.members]]");
+        int next = members.size() + 1;
+        line("#   id = " + next);
+        line("#   address = \"HOST:PORT\"");
+        line("#   client_address = \"HOST:PORT\"");
+        line("#   role = \"learner\"");
+        line(
+                "# then: quorate cluster add "
+                        + next
+                        + " --address HOST:PORT --client-address HOST:PORT");
+        line("# This list of members counts only until the cluster has begun; from then on");
+        line("# 'quorate cluster' changes them.");
+        line("");
+        line("[consensus]");
+        line("# Once the cluster has data, change it with 'quorate cluster switch-engine'.");
+        key("engine", cluster.engine());
+        line("# Carries messages between nodes. Change it on all nodes at once.");
+        key("transport", cluster.transport());
+        line("# Survives the loss of power; \"memory\" forgets when a node stops.");
+        key("storage", "wal");
+        if (cluster.tls()) {
+            tls(cluster, folder);
+        }
+        line("");
+        line("[kv]");
+        line("# Keeps keys and values.");
+        key("store", cluster.store());
+        line("");
+        line("[server]");
+        line("# Each node has its own folder in it.");
+        key("data_dir", folder.ownPath(folder.data()));
+        line("# Who may administer the cluster: \"closed\", \"local\" (every process of the");
+        line("# node's own machine), \"open\".");
+        key("admin", "local");
+        if (cluster.insecure()) {
+            line("# Clients are served beyond this machine, without encryption.");
+            line("insecure = true");
+        }
+        if (cluster.secure()) {
+            secure(folder);
+        }
+        line("");
+        line("[log]");
+        line("# error, warn, info or debug.");
+        key("level", "info");
+        line("# For people; \"json\" for machines.");
+        key("format", "text");
+    }
+
+    private void member(MemberText member) {
+        line("");
+        line("[[cluster.members]]");
+        line("id = " + member.id());
+        line("# Between nodes, for clients, and for browsers and metrics.");
+        key("address", member.address());
+        key("client_address", member.clientAddress());
+        key("http_address", member.httpAddress());
+        member.further()
+                .forEach((protocol, address) -> key(ClientProtocols.addressKey(protocol), address));
+    }
+
+    private void tls(NewCluster cluster, ClusterFolder folder) {
+        line("");
+        line("[transport." + cluster.transport() + "]");
+        line("# Nodes authenticate each other by these; {node} is a node's number. A machine");
+        line("# needs only the keys of its own nodes.");
+        line(NodeCertificates.settings(folder.ownPath(folder.tls())));
+    }
+
+    private void secure(ClusterFolder folder) {
+        line("# Clients are served only over TLS. They may show certificates of the same");
+        line("# authority; nodes do, when they ask each other.");
+        line(NodeCertificates.settings(folder.ownPath(folder.tls())));
+        key("tls_clients", "optional");
+        line("# The users and their roles. Administration also needs the role admin.");
+        key("users", folder.ownPath(folder.users()));
+        line("");
+        line("[http]");
+        line("# Browsers ask for a name and a password; the password is the token.");
+        line("tls = true");
+    }
+
+    private void key(String name, String value) {
+        line(name + " = " + LocalClusterConfig.quoted(value));
+    }
+
+    private void line(String content) {
+        text.append(content).append('\n');
+    }
+
+    @Override
+    public String toString() {
+        return text.toString();
+    }
+}

@@ -1,0 +1,19 @@
+package io.quorate.cli.kv;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+class ClosedPipeWatcherTest {
+
+    @Test
+    @Timeout(30)
+    void whoWaitsForMoreToShowIsInterruptedWhenNobodyReads() {
+        CountDownLatch never = new CountDownLatch(1);
+        ClosedPipeWatcher watch = ClosedPipeWatcher.of(() -> false);
+        assertThatThrownBy(never::await).isInstanceOf(InterruptedException.class);
+        watch.close();
+    }
+}
