@@ -11,12 +11,12 @@ final class Nemesis {
     private static final int EFFECTS_MAX_LOG2 = 6;
 
     private final World world;
-    private final SimCluster<?> cluster;
+    private final SimCluster cluster;
     private final Swarm swarm;
     private final SimRandom changes;
     private boolean over;
 
-    Nemesis(World world, SimCluster<?> cluster) {
+    Nemesis(World world, SimCluster cluster) {
         this.world = world;
         this.cluster = cluster;
         this.swarm = world.swarm;
@@ -42,7 +42,7 @@ final class Nemesis {
     }
 
     /** Crashes around a change of roles find the most bugs. */
-    void roleChanges(SimLife<?> life, EngineEvent.Kind kind) {
+    void roleChanges(SimProcess life, EngineEvent.Kind kind) {
         boolean change =
                 kind == EngineEvent.Kind.ROLE_CHANGED || kind == EngineEvent.Kind.LEADER_CHANGED;
         boolean dies = changes.chance(swarm.deathAtChange);
@@ -53,7 +53,7 @@ final class Nemesis {
     }
 
     /** Each step of a change of engines is followed by a crash in some worlds. */
-    void engineChanges(SimLife<?> life, EngineEvent event) {
+    void engineChanges(SimProcess life, EngineEvent event) {
         boolean isStep = event.kind() == EngineEvent.Kind.PROTOCOL;
         boolean dies = changes.chance(2 * swarm.deathAtChange);
         int effects = 1 + changes.below(1 << changes.below(EFFECTS_MAX_LOG2 + 1));
@@ -63,7 +63,7 @@ final class Nemesis {
     }
 
     private interface Harm {
-        void to(SimNode<?> node, SimRandom random);
+        void to(SimNode node, SimRandom random);
     }
 
     private void every(String name, Fault fault, long meanNanos, Harm harm) {
@@ -85,11 +85,11 @@ final class Nemesis {
                 });
     }
 
-    private void crash(SimNode<?> node, SimRandom random) {
+    private void crash(SimNode node, SimRandom random) {
         boolean betweenEffects = random.chance(swarm.crashBetweenEffects);
         boolean atDisk = random.chance(0.5);
         int effects = 1 + random.below(1 << random.below(EFFECTS_MAX_LOG2 + 1));
-        SimLife<?> life = node.life();
+        SimProcess life = node.life();
         if (life == null) {
             return;
         }
@@ -102,17 +102,17 @@ final class Nemesis {
         }
     }
 
-    private void stop(SimNode<?> node, SimRandom random) {
-        SimLife<?> life = node.life();
+    private void stop(SimNode node, SimRandom random) {
+        SimProcess life = node.life();
         if (life != null && life.engineInUse() != null) {
             world.trace.note(What.FAULT, node.index(), 3, 0);
             life.stop();
         }
     }
 
-    private void crashAll(SimNode<?> unused, SimRandom random) {
+    private void crashAll(SimNode unused, SimRandom random) {
         for (int i = 0; i < cluster.size(); i++) {
-            SimLife<?> life = cluster.node(i).life();
+            SimProcess life = cluster.node(i).life();
             if (life != null) {
                 world.trace.note(What.FAULT, i, 4, 0);
                 life.die(cluster.node(i).drawCrashMode());
@@ -120,11 +120,11 @@ final class Nemesis {
         }
     }
 
-    private void pause(SimNode<?> node, SimRandom random) {
+    private void pause(SimNode node, SimRandom random) {
         node.pauseUntil(world.timeline.now() + random.exponential(swarm.pauseNanos));
     }
 
-    private void troubleDisk(SimNode<?> node, SimRandom random) {
+    private void troubleDisk(SimNode node, SimRandom random) {
         node.disk().failAtRandom(swarm.diskFaults);
         world.timeline.after(
                 random.exponential(swarm.diskErrorEveryNanos / 2),
@@ -132,14 +132,14 @@ final class Nemesis {
     }
 
     /** Bits flip on one node at most, so a majority keeps a good copy of all data. */
-    private void rot(SimNode<?> node, SimRandom random) {
-        SimNode<?> victim = cluster.node(cluster.size() - 1);
-        if (cluster.size() > 2 && !victim.isUp() && !cluster.repairs()) {
-            victim.rot();
+    private void rot(SimNode node, SimRandom random) {
+        SimNode victim = cluster.node(cluster.size() - 1);
+        if (cluster.size() > 2 && !victim.isUp()) {
+            cluster.repairs().flipBit(victim);
         }
     }
 
-    private void partition(SimNode<?> node, SimRandom random) {
+    private void partition(SimNode node, SimRandom random) {
         world.stats.count(Metric.PARTITIONS);
         List<int[]> links = new ArrayList<>();
         int shape = random.below(5);
@@ -173,7 +173,7 @@ final class Nemesis {
     }
 
     /** Clogs some nodes one after the other, and releases them in another order. */
-    private void clog(SimNode<?> unused, SimRandom random) {
+    private void clog(SimNode unused, SimRandom random) {
         long spread = swarm.partitionEveryNanos / 2;
         for (int i = 0; i < cluster.size(); i++) {
             int victim = i;
@@ -192,17 +192,15 @@ final class Nemesis {
             world.stats.count(Metric.CLOGS);
         }
         world.trace.note(What.FAULT, victim, 6, clogged ? 1 : 0);
-        if (world.trace.isTold()) {
-            world.trace.say(victim, clogged ? "is clogged" : "is not clogged any more");
-        }
+        world.trace.say(victim, clogged ? "is clogged" : "is not clogged any more");
         cluster.network().clog(victim, clogged);
     }
 
     /** Hits only the last node: the others are a majority that knows everything. */
-    private void forget(SimNode<?> unused, SimRandom random) {
-        SimNode<?> victim = cluster.node(cluster.size() - 1);
+    private void forget(SimNode unused, SimRandom random) {
+        SimNode victim = cluster.node(cluster.size() - 1);
         boolean wipes = random.chance(0.5);
-        SimLife<?> life = victim.life();
+        SimProcess life = victim.life();
         if (cluster.size() < 3) {
             return;
         }
@@ -210,11 +208,11 @@ final class Nemesis {
             life.die(CrashMode.KEEP_ALL);
         }
         world.trace.note(What.FAULT, victim.index(), 7, wipes ? 1 : 0);
-        cluster.decay().undo(victim);
+        cluster.repairs().undoDamage(victim);
         victim.forget(wipes);
     }
 
-    private void cutOneWay(SimNode<?> node, SimRandom random) {
+    private void cutOneWay(SimNode node, SimRandom random) {
         world.stats.count(Metric.ONE_WAY_CUTS);
         List<int[]> links = new ArrayList<>();
         boolean deaf = random.chance(0.5);

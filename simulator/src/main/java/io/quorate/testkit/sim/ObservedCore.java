@@ -2,6 +2,7 @@ package io.quorate.testkit.sim;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusException;
+import io.quorate.api.EngineEvent;
 import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeId;
 import io.quorate.api.ReadMode;
@@ -19,14 +20,28 @@ import java.util.List;
  */
 final class ObservedCore<M> implements ProtocolCore<M> {
 
-    private final ProtocolCore<M> core;
-    private final SimLife<M> life;
-    private final ObservedEffects<M> observed;
+    private static final int TEXT_MAX = 200;
 
-    ObservedCore(ProtocolCore<M> core, SimLife<M> life) {
+    private final ProtocolCore<M> core;
+    private final SimCluster cluster;
+    private final World world;
+    private final SimProcess life;
+    private final SimNode node;
+    private final Runnable afterStep;
+    private long decided;
+    private long decidedInStatus;
+    private boolean isStatusCheckDue;
+
+    /**
+     * @param afterStep runs after each step, before its effects take place
+     */
+    ObservedCore(ProtocolCore<M> core, SimCluster cluster, SimProcess life, Runnable afterStep) {
         this.core = core;
+        this.cluster = cluster;
+        this.world = cluster.world();
         this.life = life;
-        this.observed = new ObservedEffects<>(life);
+        this.node = life.node();
+        this.afterStep = afterStep;
     }
 
     @Override
@@ -41,15 +56,25 @@ final class ObservedCore<M> implements ProtocolCore<M> {
 
     @Override
     public void start(long applied, Effects<M> effects) {
-        life.startsAt(applied);
-        guarded(() -> core.start(applied, observed.around(effects)));
+        decided = applied;
+        long state = life.machineState().position();
+        if (applied != state) {
+            world.fail("node " + node.id() + " starts at " + applied + " with a state of " + state);
+        }
+        guarded(() -> core.start(applied, new Observed(effects)));
     }
 
     @Override
     public void step(Input<M> input, Effects<M> effects) {
-        life.steps(input);
+        world.stats.count(Metric.STEPS);
+        if (input instanceof Input.SnapshotInstalled<M> installed) {
+            decided = Math.max(decided, installed.snapshot().position());
+        }
+        if (world.trace.isTold() && !(input instanceof Input.Tick)) {
+            node.say("takes " + shorten(input));
+        }
         try {
-            core.step(input, observed.around(effects));
+            core.step(input, new Observed(effects));
         } catch (RuntimeException | AssertionError e) {
             throw failed(e);
         }
@@ -57,7 +82,7 @@ final class ObservedCore<M> implements ProtocolCore<M> {
 
     @Override
     public void batchEnded(Effects<M> effects) {
-        guarded(() -> core.batchEnded(observed.around(effects)));
+        guarded(() -> core.batchEnded(new Observed(effects)));
     }
 
     @Override
@@ -72,7 +97,11 @@ final class ObservedCore<M> implements ProtocolCore<M> {
         } catch (RuntimeException | AssertionError e) {
             throw failed(e);
         }
-        life.stepped();
+        if (isStatusCheckDue) {
+            isStatusCheckDue = false;
+            checkStatus(core.status());
+        }
+        afterStep.run();
     }
 
     @Override
@@ -83,7 +112,7 @@ final class ObservedCore<M> implements ProtocolCore<M> {
     @Override
     public CoreStatus status() {
         CoreStatus status = core.status();
-        life.checkStatus(status);
+        checkStatus(status);
         return status;
     }
 
@@ -171,7 +200,92 @@ final class ObservedCore<M> implements ProtocolCore<M> {
     }
 
     private InvariantViolation failed(Throwable failure) {
-        life.coreFailed(failure);
+        world.fail("the core of node " + node.id() + " failed: " + failure, failure);
         return new InvariantViolation("the core failed: " + failure);
+    }
+
+    /**
+     * Runs whenever the host reads the status, and in each step in which the core reports an event.
+     */
+    private void checkStatus(CoreStatus status) {
+        if (status.leading()) {
+            cluster.oracle().leads(node.index(), status.epoch());
+        }
+        if (status.decided() < decidedInStatus) {
+            world.fail(
+                    "node "
+                            + node.id()
+                            + " had decided "
+                            + decidedInStatus
+                            + ", and now reports "
+                            + status.decided());
+        }
+        decidedInStatus = status.decided();
+    }
+
+    private static String shorten(Object value) {
+        String text = value.toString();
+        return text.length() <= TEXT_MAX ? text : text.substring(0, TEXT_MAX) + "…";
+    }
+
+    /**
+     * Reports the core's messages to the trace, its decisions to the oracle, and its events to the
+     * nemesis.
+     */
+    private final class Observed extends ForwardingEffects<M> {
+
+        Observed(Effects<M> host) {
+            super(host);
+        }
+
+        @Override
+        public void send(NodeId to, M message) {
+            trace("sends to n", to, message);
+            super.send(to, message);
+        }
+
+        @Override
+        public void sendWhenDurable(NodeId to, M message) {
+            trace("sends when durable to n", to, message);
+            super.sendWhenDurable(to, message);
+        }
+
+        private void trace(String verb, NodeId to, M message) {
+            if (world.trace.isTold()) {
+                node.say(verb + to + " " + shorten(message));
+            }
+        }
+
+        @Override
+        public void decide(long position, long epoch, Bytes command) {
+            checkIsNext(position);
+            cluster.oracle().decided(node.index(), position, command);
+            super.decide(position, epoch, command);
+        }
+
+        @Override
+        public void decideInternal(long position, long epoch) {
+            checkIsNext(position);
+            cluster.oracle().decidedInternally(node.index(), position);
+            super.decideInternal(position, epoch);
+        }
+
+        private void checkIsNext(long position) {
+            life.say("decides ", position);
+            if (position != decided + 1) {
+                world.fail("node " + node.id() + " decides " + position + " after " + decided);
+            }
+            decided = position;
+        }
+
+        @Override
+        public void event(EngineEvent.Kind kind, long position, String detail) {
+            isStatusCheckDue = true;
+            cluster.nemesis().roleChanges(life, kind);
+            if (world.trace.isTold()) {
+                node.say(kind + ": " + detail);
+            }
+            super.event(kind, position, detail);
+        }
     }
 }

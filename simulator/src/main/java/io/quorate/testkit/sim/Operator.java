@@ -4,13 +4,13 @@ import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.Member;
+import io.quorate.api.Membership;
 import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeId;
-import io.quorate.runtime.generation.Generation;
-import io.quorate.runtime.generation.SwitchableEngine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +24,7 @@ final class Operator {
     private static final long CLOSING_NANOS = 100_000_000;
 
     private final World world;
-    private final SimCluster<?> cluster;
+    private final SimCluster cluster;
     private final SimRandom random;
     private final boolean works;
     private boolean closing;
@@ -34,7 +34,7 @@ final class Operator {
     /**
      * @param works whether the operator does anything
      */
-    Operator(World world, SimCluster<?> cluster, boolean works) {
+    Operator(World world, SimCluster cluster, boolean works) {
         this.world = world;
         this.cluster = cluster;
         this.random = world.random.split("operator");
@@ -72,8 +72,8 @@ final class Operator {
     private void act() {
         boolean asksAnybody = random.chance(0.15);
         int anybody = random.below(cluster.size());
-        SimLife<?> at = asksAnybody ? cluster.node(anybody).life() : leader();
-        if (at == null || at.engineInUse() == null || at.pausedUntil() > world.timeline.now()) {
+        SimProcess at = asksAnybody ? cluster.node(anybody).life() : leader();
+        if (at == null || at.engineInUse() == null || at.isPaused()) {
             return;
         }
         if (closing) {
@@ -87,15 +87,14 @@ final class Operator {
         }
     }
 
-    private @Nullable SimLife<?> leader() {
-        SimLife<?> leader = null;
+    private @Nullable SimProcess leader() {
+        SimProcess leader = null;
         long epoch = -1;
-        for (int i = 0; i < cluster.size(); i++) {
-            SimLife<?> life = cluster.node(i).life();
-            ConsensusEngine engine = life == null ? null : life.engineInUse();
+        for (SimNode node : cluster.nodes()) {
+            ConsensusEngine engine = node.engine();
             if (engine != null && engine.status().leading() && engine.status().epoch() > epoch) {
                 epoch = engine.status().epoch();
-                leader = life;
+                leader = node.life();
             }
         }
         return leader;
@@ -135,7 +134,7 @@ final class Operator {
         return drawn;
     }
 
-    private void change(SimLife<?> at, List<Member> members) {
+    private void change(SimProcess at, List<Member> members) {
         ConsensusEngine engine = at.engineInUse();
         if (engine == null) {
             return;
@@ -146,25 +145,21 @@ final class Operator {
                 new MembershipChange(status.membership().version(), members, forced);
         at.say("is asked for new members, from version ", change.expectedVersion());
         int round = rounds;
-        EngineChanges changes = cluster.changes();
-        Generation since =
-                engine instanceof SwitchableEngine one ? one.generation().orElse(null) : null;
+        Consumer<Membership> onConfirmed = cluster.engines().onMembershipRequested(engine);
         at.run(
                 () ->
                         engine.changeMembership(change)
                                 .whenComplete(
                                         (result, failure) -> {
                                             ended(Metric.MEMBERSHIP_CHANGES, at, failure);
-                                            if (changes != null
-                                                    && since != null
-                                                    && result != null) {
-                                                changes.confirmed(since, result);
+                                            if (result != null) {
+                                                onConfirmed.accept(result);
                                             }
                                             whole |= failure == null && closing && round == rounds;
                                         }));
     }
 
-    private void transfer(SimLife<?> at, NodeId target) {
+    private void transfer(SimProcess at, NodeId target) {
         ConsensusEngine engine = at.engineInUse();
         if (engine == null) {
             return;
@@ -177,7 +172,7 @@ final class Operator {
                                         (result, failure) -> ended(Metric.TRANSFERS, at, failure)));
     }
 
-    private void ended(Metric done, SimLife<?> at, @Nullable Throwable failure) {
+    private void ended(Metric done, SimProcess at, @Nullable Throwable failure) {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
         if (cause == null) {
             world.stats.count(done);

@@ -1,52 +1,35 @@
 package io.quorate.testkit.sim;
 
-import io.quorate.api.Bytes;
-import io.quorate.api.Capability;
 import io.quorate.api.ClusterId;
-import io.quorate.api.ConsensusEngine;
-import io.quorate.api.EngineContext;
-import io.quorate.api.EngineLimits;
-import io.quorate.api.LogFormat;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.Provider;
 import io.quorate.api.Settings;
-import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
-import io.quorate.runtime.CoreFactory;
-import io.quorate.runtime.MessageCodec;
-import io.quorate.runtime.generation.StoredEngines;
-import io.quorate.runtime.generation.StoredGroup;
-import io.quorate.runtime.host.EngineSpec;
-import io.quorate.runtime.host.ReplicaEngine;
-import io.quorate.runtime.storage.WalStorage;
 import io.quorate.runtime.storage.WalStorageProvider;
 import io.quorate.testkit.sim.Trace.What;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.UUID;
-import java.util.function.IntFunction;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Function;
 
 /**
  * One simulated world, from its beginning to its end. After a time of turmoil the faults end, all
  * pending operations must end too, and all nodes must agree. In some worlds all nodes then lose
  * power at once, and have to agree again.
  */
-final class SimCluster<M> {
+final class SimCluster {
 
     static final ClusterId NAME = new ClusterId("sim");
 
-    /** Has no settings. */
-    private static final Provider PROVIDER =
+    /** The name under which storages know the simulated engine. It has no settings. */
+    static final Provider PROVIDER =
             new Provider() {
                 @Override
                 public String name() {
@@ -59,25 +42,18 @@ final class SimCluster<M> {
                 }
             };
 
-    private static final EngineLimits LIMITS =
-            new EngineLimits(1 << 12, 256, 1 << 20, 256, Duration.ofSeconds(2));
-
     private static final long LOOK_NANOS = 20_000_000;
     private static final long RESTART_NANOS = 5_000_000;
 
     private final SimOptions options;
-    private final CoreFactory<M> cores;
-    private final MessageCodec<M> codec;
-    private final ClusterInvariant<M> invariant;
-    private final @Nullable EngineChanges changes;
-    private final @Nullable LogFormat format;
-    private final Decay decay;
+    private final EngineExtension engines;
+    private final RepairExtension repairs;
     private final long seed;
     private final World world;
     private final Oracle oracle;
     private final Membership members;
-    private final List<SimNode<M>> nodes = new ArrayList<>();
-    private final ClusterView<M> view;
+    private final List<SimNode> nodes = new ArrayList<>();
+
     private final SimNetwork network;
     private final SimWorkload workload;
     private final Nemesis nemesis;
@@ -87,32 +63,25 @@ final class SimCluster<M> {
 
     SimCluster(
             SimOptions options,
-            CoreFactory<M> cores,
-            MessageCodec<M> codec,
-            ClusterInvariant<M> invariant,
-            @Nullable EngineChanges changes,
-            @Nullable LogFormat format,
             long seed,
-            World world) {
+            World world,
+            Function<SimCluster, EngineExtension> engines,
+            Function<SimCluster, RepairExtension> repairs) {
         this.options = options;
-        this.cores = cores;
-        this.codec = codec;
-        this.invariant = invariant;
-        this.changes = changes;
         this.seed = seed;
         this.world = world;
         this.random = world.random.split("cluster");
         this.oracle = new Oracle(world);
         this.members = members(world.swarm.nodes);
         for (Member member : members.members()) {
-            nodes.add(new SimNode<>(this, world, member.id()));
+            nodes.add(new SimNode(this, world, member.id()));
         }
-        this.view = new ClusterView<>(nodes.size());
+
         this.network = new SimNetwork(world, nodes);
         this.workload = new SimWorkload(world, this, oracle, options);
         this.nemesis = new Nemesis(world, this);
-        this.format = format;
-        this.decay = new Decay(world, this);
+        this.engines = engines.apply(this);
+        this.repairs = repairs.apply(this);
         this.operator = new Operator(world, this, options.operated());
     }
 
@@ -128,8 +97,24 @@ final class SimCluster<M> {
         return nodes.size();
     }
 
-    SimNode<M> node(int index) {
+    SimNode node(int index) {
         return nodes.get(index);
+    }
+
+    List<SimNode> nodes() {
+        return nodes;
+    }
+
+    World world() {
+        return world;
+    }
+
+    EngineExtension engines() {
+        return engines;
+    }
+
+    RepairExtension repairs() {
+        return repairs;
     }
 
     SimNetwork network() {
@@ -148,29 +133,13 @@ final class SimCluster<M> {
         return oracle;
     }
 
-    ClusterView<M> view() {
-        return view;
-    }
-
     SimOptions options() {
         return options;
-    }
-
-    MessageCodec<M> codec() {
-        return codec;
-    }
-
-    CoreFactory<M> cores() {
-        return cores;
     }
 
     /** Whether disks may fail at present, or could until recently. */
     boolean disksFail() {
         return world.swarm.has(Fault.DISK_ERROR);
-    }
-
-    @Nullable Throwable cause() {
-        return world.cause();
     }
 
     SimReport run() {
@@ -185,7 +154,7 @@ final class SimCluster<M> {
             losePower();
             converge("the power of all nodes went and came back");
         }
-        if (!world.isBroken() && decay.damageAll()) {
+        if (!world.isBroken() && repairs.damageAll()) {
             workload.closeAgain();
             operator.close();
             converge("the disks of all nodes were damaged");
@@ -201,44 +170,17 @@ final class SimCluster<M> {
                 world.trace.lines());
     }
 
-    /** Real storage, on the node's simulated disk. */
-    Storage openStorage(SimNode<M> node, SimLanes lanes, SimRepair repair) {
-        long life = world.swarm.has(Fault.DISGUISE) ? 0 : node.lives();
-        UUID opening = new UUID(seed, life << 16 | node.id().value());
-        return StoredGroup.open(
-                        context ->
-                                repairs()
-                                        ? repair.open(context, lanes, opening)
-                                        : WalStorage.open(
-                                                node.disk(), context, lanes::disk, opening),
-                        storageContext(node),
-                        0)
-                .storage();
-    }
-
-    /** Whether nodes repair their files. */
-    boolean repairs() {
-        return format != null;
-    }
-
-    SortedMap<Integer, LogFormat> formats(String owner, IntFunction<Optional<Bytes>> notes) {
-        return StoredEngines.read(owner, notes, 0)
-                .formats(
-                        name ->
-                                changes == null || name.equals(PROVIDER.name())
-                                        ? Optional.ofNullable(format)
-                                        : changes.logFormat(name));
-    }
-
     SimWorkload workload() {
         return workload;
     }
 
-    Decay decay() {
-        return decay;
+    /** Identifies this opening of a node's storage. A disguised disk reuses one id for all. */
+    UUID openingId(SimNode node) {
+        long boot = world.swarm.has(Fault.DISGUISE) ? 0 : node.lives();
+        return new UUID(seed, boot << 16 | node.id().value());
     }
 
-    StorageContext storageContext(SimNode<?> node) {
+    StorageContext storageContext(SimNode node) {
         return new StorageContext(
                 NAME,
                 node.id(),
@@ -249,62 +191,10 @@ final class SimCluster<M> {
                         Map.of("segment_bytes", Integer.toString(options.segmentBytes()))));
     }
 
-    ConsensusEngine createEngine(
-            SimLife<M> life,
-            Storage storage,
-            SimTransport transport,
-            SimMachine machine,
-            SimLanes lanes,
-            SimRandom random) {
-        EngineContext context =
-                new EngineContext(
-                        NAME,
-                        0,
-                        0,
-                        life.id(),
-                        members,
-                        transport,
-                        storage,
-                        machine,
-                        LIMITS,
-                        Settings.defaults(PROVIDER),
-                        random.split("core").nextLong());
-        if (changes != null) {
-            return changes.engine(life, world, context, random.split("changes"));
-        }
-        EngineSpec<M> spec =
-                new EngineSpec<>(
-                        "simulated",
-                        EnumSet.allOf(Capability.class),
-                        core -> life.observe(cores.create(core)),
-                        codec,
-                        1 << 10,
-                        options.tick());
-        return ReplicaEngine.onLanes(spec, context, lanes);
-    }
-
-    /** The changes of engines in this world, if there are any. */
-    @Nullable EngineChanges changes() {
-        return changes;
-    }
-
-    /** Whether engines are changed in this world. */
-    boolean changesEngines() {
-        return changes != null;
-    }
-
-    void died(SimNode<M> node, SimLife<M> life) {
+    void died(SimNode node, SimProcess life) {
         workload.died(life);
         long rest = calm ? RESTART_NANOS : random.exponential(world.swarm.downNanos);
         world.timeline.after(rest, node::start);
-    }
-
-    void checkInvariants(SimLife<M> stepped) {
-        try {
-            invariant.check(stepped.id(), view);
-        } catch (RuntimeException | AssertionError e) {
-            world.fail("after a step of node " + stepped.id() + ": " + e.getMessage(), e);
-        }
     }
 
     private String withTime(String rule) {
@@ -317,16 +207,14 @@ final class SimCluster<M> {
             world.trace.say(-1, "a world of " + world.swarm);
         }
         long apart = random.chance(0.5) ? 0 : LOOK_NANOS;
-        for (SimNode<M> node : nodes) {
+        for (SimNode node : nodes) {
             world.timeline.after(random.between(0, apart), node::start);
         }
         workload.start();
         nemesis.start();
-        decay.start();
+        repairs.start();
         operator.start();
-        if (changes != null) {
-            changes.start(world, this);
-        }
+        engines.start();
     }
 
     private void runUntil(long time) {
@@ -345,27 +233,23 @@ final class SimCluster<M> {
 
     private void calmDown() {
         calm = true;
-        decay.calm();
+        repairs.onCalm();
         world.trace.note(What.FAULT, -1, 0, 0);
-        if (world.trace.isTold()) {
-            world.trace.say(-1, "calm returns");
-        }
+        world.trace.say(-1, "calm returns");
         nemesis.stopHarm();
         operator.close();
         network.calm();
         workload.close();
-        for (SimNode<M> node : nodes) {
+        for (SimNode node : nodes) {
             node.calm();
             world.timeline.after(RESTART_NANOS, node::start);
         }
     }
 
     private void losePower() {
-        if (world.trace.isTold()) {
-            world.trace.say(-1, "the power of all nodes goes");
-        }
-        for (SimNode<M> node : nodes) {
-            SimLife<M> life = node.life();
+        world.trace.say(-1, "the power of all nodes goes");
+        for (SimNode node : nodes) {
+            SimProcess life = node.life();
             if (life != null) {
                 life.die(node.drawCrashMode());
             }
@@ -383,13 +267,13 @@ final class SimCluster<M> {
                         "no agreement " + patience.toSeconds() + " s after " + since + describe());
             }
             runUntil(world.timeline.now() + LOOK_NANOS);
-            decay.rescue();
+            repairs.whileConverging();
         }
     }
 
     private boolean isConverged() {
-        for (SimNode<M> node : nodes) {
-            SimLife<M> life = node.life();
+        for (SimNode node : nodes) {
+            SimProcess life = node.life();
             if (node.isLost()) {
                 continue;
             }
@@ -414,8 +298,8 @@ final class SimCluster<M> {
     }
 
     private void stopAll() {
-        for (SimNode<M> node : nodes) {
-            SimLife<M> life = node.life();
+        for (SimNode node : nodes) {
+            SimProcess life = node.life();
             if (life != null && !world.isBroken()) {
                 life.stop();
             }
@@ -424,8 +308,8 @@ final class SimCluster<M> {
 
     private String describe() {
         StringBuilder text = new StringBuilder();
-        for (SimNode<M> node : nodes) {
-            SimLife<M> life = node.life();
+        for (SimNode node : nodes) {
+            SimProcess life = node.life();
             text.append("; node ").append(node.id()).append(": ");
             text.append(life == null ? "is down" : life.explain());
         }

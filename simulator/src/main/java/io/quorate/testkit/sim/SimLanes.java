@@ -7,7 +7,7 @@ import java.util.Deque;
 /** The lanes of one life of a node, in virtual time, by the node's own clock. */
 final class SimLanes implements Lanes {
 
-    private final SimLife<?> life;
+    private final SimProcess life;
     private final World world;
     private final SimRandom random;
     private final Lane loop;
@@ -17,7 +17,7 @@ final class SimLanes implements Lanes {
     private final Lane disk;
     private boolean closed;
 
-    SimLanes(SimLife<?> life, World world, SimRandom random) {
+    SimLanes(SimProcess life, World world, SimRandom random) {
         this.life = life;
         this.world = world;
         this.random = random;
@@ -96,7 +96,7 @@ final class SimLanes implements Lanes {
 
         /** Runs {@code task} at once if no other task runs or waits. */
         void begin(Runnable task) {
-            if (busy || life.pausedUntil() > world.timeline.now()) {
+            if (busy || life.isPaused()) {
                 submit(task);
             } else if (!closed) {
                 life.run(task);

@@ -20,14 +20,14 @@ final class SimMachine implements StateMachine {
     /** Bytes that follow the state in a snapshot, so that it takes several pieces. */
     private static final int PADDING_MAX = 40_000;
 
-    private final SimLife<?> life;
+    private final SimProcess life;
     private final SimRandom random;
     private final double flushShare;
     private final ApplicationCheck.@Nullable Replica application;
     private MachineState state;
 
     SimMachine(
-            SimLife<?> life,
+            SimProcess life,
             SimRandom random,
             double flushShare,
             @Nullable ApplicationCheck check) {

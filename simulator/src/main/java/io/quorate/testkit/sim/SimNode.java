@@ -1,15 +1,16 @@
 package io.quorate.testkit.sim;
 
 import io.quorate.api.Channel;
+import io.quorate.api.ConsensusEngine;
 import io.quorate.api.Envelope;
 import io.quorate.api.NodeId;
 import io.quorate.testkit.sim.Trace.What;
 import org.jspecify.annotations.Nullable;
 
 /** A machine with a disk and a clock, on which the process lives one life after the other. */
-final class SimNode<M> implements SimNetwork.Receiver {
+final class SimNode implements SimNetwork.Receiver {
 
-    private final SimCluster<M> cluster;
+    private final SimCluster cluster;
     private final World world;
     private final NodeId id;
     private final SimRandom random;
@@ -24,9 +25,9 @@ final class SimNode<M> implements SimNetwork.Receiver {
     private int lives;
     private boolean rotten;
     private boolean lost;
-    private @Nullable SimLife<M> life;
+    private @Nullable SimProcess life;
 
-    SimNode(SimCluster<M> cluster, World world, NodeId id) {
+    SimNode(SimCluster cluster, World world, NodeId id) {
         this.cluster = cluster;
         this.world = world;
         this.id = id;
@@ -51,8 +52,13 @@ final class SimNode<M> implements SimNetwork.Receiver {
         return clockRate;
     }
 
-    @Nullable SimLife<M> life() {
+    @Nullable SimProcess life() {
         return life;
+    }
+
+    /** The node's engine, if it has started and still runs. */
+    @Nullable ConsensusEngine engine() {
+        return life == null ? null : life.engineInUse();
     }
 
     /** How often the process has started. */
@@ -150,8 +156,7 @@ final class SimNode<M> implements SimNetwork.Receiver {
             return;
         }
         world.stats.count(Metric.AMNESIA_FOUND);
-        say("is lost: " + why);
-        lost = true;
+        lose(why);
     }
 
     void start() {
@@ -165,13 +170,13 @@ final class SimNode<M> implements SimNetwork.Receiver {
         world.trace.note(What.START, index(), lives, durable.digest());
         world.trace.up(index(), true);
         say("starts for the " + lives + ". time, with a state of " + durable.position());
-        SimLife<M> born = new SimLife<>(cluster, world, this, random.split(lives));
+        SimProcess born = new SimProcess(cluster, world, this, random.split(lives));
         life = born;
         born.boot();
     }
 
     /** A life has ended by a crash, a failure or a stop. Data that was not synced may be lost. */
-    void ended(SimLife<M> ended, CrashMode mode) {
+    void ended(SimProcess ended, CrashMode mode) {
         if (life != ended) {
             return;
         }
@@ -192,11 +197,7 @@ final class SimNode<M> implements SimNetwork.Receiver {
             return;
         }
         world.stats.count(Metric.BIT_FLIPS_REFUSED);
-        if (cluster.repairs()) {
-            cluster.decay().refused(this, why);
-        } else {
-            lose(why);
-        }
+        cluster.repairs().onRefused(this, why);
     }
 
     /** It never runs again. */

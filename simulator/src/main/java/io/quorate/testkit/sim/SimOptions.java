@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * The kinds of world that a simulation creates.
@@ -81,129 +82,75 @@ public record SimOptions(
 
     /** The same options with other faults. */
     public SimOptions withFaults(Set<Fault> others) {
-        return new SimOptions(
-                nodesMin,
-                nodesMax,
-                others,
-                turmoil,
-                convergence,
-                tick,
-                operationsPerSecond,
-                segmentBytes,
-                operated,
-                leases,
-                harsh);
+        return with(copy -> copy.faults = others);
     }
 
     /** The same options with longer or shorter turmoil. */
     public SimOptions withTurmoil(Duration other) {
-        return new SimOptions(
-                nodesMin,
-                nodesMax,
-                faults,
-                other,
-                convergence,
-                tick,
-                operationsPerSecond,
-                segmentBytes,
-                operated,
-                leases,
-                harsh);
+        return with(copy -> copy.turmoil = other);
     }
 
     /** The same options with clusters of {@code min} to {@code max} nodes. */
     public SimOptions withNodes(int min, int max) {
-        return new SimOptions(
-                min,
-                max,
-                faults,
-                turmoil,
-                convergence,
-                tick,
-                operationsPerSecond,
-                segmentBytes,
-                operated,
-                leases,
-                harsh);
+        return with(
+                copy -> {
+                    copy.nodesMin = min;
+                    copy.nodesMax = max;
+                });
     }
 
     /** The same options with more or fewer operations. */
     public SimOptions withOperationsPerSecond(int other) {
-        return new SimOptions(
-                nodesMin,
-                nodesMax,
-                faults,
-                turmoil,
-                convergence,
-                tick,
-                other,
-                segmentBytes,
-                operated,
-                leases,
-                harsh);
+        return with(copy -> copy.operationsPerSecond = other);
     }
 
     /** The same options with larger or smaller segments of the write-ahead log. */
     public SimOptions withSegmentBytes(int other) {
-        return new SimOptions(
-                nodesMin,
-                nodesMax,
-                faults,
-                turmoil,
-                convergence,
-                tick,
-                operationsPerSecond,
-                other,
-                operated,
-                leases,
-                harsh);
+        return with(copy -> copy.segmentBytes = other);
     }
 
     /** The same options with an operator. */
     public SimOptions withOperator() {
-        return new SimOptions(
-                nodesMin,
-                nodesMax,
-                faults,
-                turmoil,
-                convergence,
-                tick,
-                operationsPerSecond,
-                segmentBytes,
-                true,
-                leases,
-                harsh);
+        return with(copy -> copy.operated = true);
     }
 
     /** The same options with clients that also read under leases. */
     public SimOptions withLeases() {
-        return new SimOptions(
-                nodesMin,
-                nodesMax,
-                faults,
-                turmoil,
-                convergence,
-                tick,
-                operationsPerSecond,
-                segmentBytes,
-                operated,
-                true,
-                harsh);
+        return with(copy -> copy.leases = true);
     }
 
     /** The same options with all faults at their worst in every world. */
     public SimOptions harshly() {
+        return with(copy -> copy.harsh = true);
+    }
+
+    private SimOptions with(Consumer<Copy> change) {
+        Copy copy = new Copy();
+        change.accept(copy);
         return new SimOptions(
-                nodesMin,
-                nodesMax,
-                faults,
-                turmoil,
+                copy.nodesMin,
+                copy.nodesMax,
+                copy.faults,
+                copy.turmoil,
                 convergence,
                 tick,
-                operationsPerSecond,
-                segmentBytes,
-                operated,
-                leases,
-                true);
+                copy.operationsPerSecond,
+                copy.segmentBytes,
+                copy.operated,
+                copy.leases,
+                copy.harsh);
+    }
+
+    /** The values of these options that can be changed, as mutable fields. */
+    private final class Copy {
+        int nodesMin = nodesMin();
+        int nodesMax = nodesMax();
+        Set<Fault> faults = faults();
+        Duration turmoil = turmoil();
+        int operationsPerSecond = operationsPerSecond();
+        int segmentBytes = segmentBytes();
+        boolean operated = operated();
+        boolean leases = leases();
+        boolean harsh = harsh();
     }
 }

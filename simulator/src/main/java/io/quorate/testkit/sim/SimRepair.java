@@ -1,11 +1,14 @@
 package io.quorate.testkit.sim;
 
+import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
+import io.quorate.api.LogFormat;
 import io.quorate.api.Member;
 import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
+import io.quorate.runtime.generation.StoredEngines;
 import io.quorate.runtime.repair.Repair;
 import io.quorate.runtime.repair.RepairLink;
 import io.quorate.runtime.repair.Upkeep;
@@ -15,10 +18,13 @@ import io.quorate.runtime.storage.RepairableStorage;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.UUID;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,53 +34,46 @@ final class SimRepair implements Upkeep.Owner {
 
     private static final Upkeep.Pace PACE = new Upkeep.Pace(Duration.ofMillis(500), 1);
 
-    private final SimCluster<?> cluster;
+    private final SimCluster cluster;
     private final World world;
-    private final SimNode<?> node;
-    private final SimLife<?> life;
+    private final SimNode node;
+    private final SimProcess life;
     private final SimTransport transport;
+    private final LogFormat format;
     private final RepairLink link;
     private @Nullable RepairableStorage storage;
     private @Nullable Holdings holdings;
     private @Nullable Upkeep upkeep;
     private @Nullable Repair repair;
 
-    SimRepair(
-            SimCluster<?> cluster,
-            World world,
-            SimNode<?> node,
-            SimLife<?> life,
-            SimTransport transport,
-            SimRandom random) {
+    SimRepair(SimCluster cluster, SimProcess life, LogFormat format) {
         this.cluster = cluster;
-        this.world = world;
-        this.node = node;
+        this.world = cluster.world();
+        this.node = life.node();
         this.life = life;
-        this.transport = transport;
-        this.link =
-                new RepairLink(
-                        SimCluster.NAME, node.id(), transport, new SimLanes(life, world, random));
+        this.transport = life.transport();
+        this.format = format;
+        SimLanes lanes = new SimLanes(life, world, life.random().split("repair"));
+        this.link = new RepairLink(SimCluster.NAME, node.id(), transport, lanes);
+    }
+
+    private SortedMap<Integer, LogFormat> formats(
+            String owner, IntFunction<Optional<Bytes>> notes) {
+        return StoredEngines.read(owner, notes, 0)
+                .formats(name -> cluster.engines().logFormat(name, format));
     }
 
     Storage open(StorageContext context, SimLanes lanes, UUID opening) {
         storage =
                 RepairableStorage.open(
-                        node.disk(),
-                        context,
-                        lanes::disk,
-                        opening,
-                        cluster::formats,
-                        this::repaired);
+                        node.disk(), context, lanes::disk, opening, this::formats, this::repaired);
         holdings = storage;
         return storage.storage();
     }
 
-    void engineStarted(ConsensusEngine engine) {
-        if (storage != null) {
-            cluster.decay().started(node, engine.status());
-            upkeep = new Upkeep(storage, engine, link, PACE, this);
-            upkeep.start();
-        }
+    void startScrubbing(ConsensusEngine engine) {
+        upkeep = new Upkeep(Objects.requireNonNull(storage), engine, link, PACE, this);
+        upkeep.start();
     }
 
     /** The logs that are in use, one for each generation. */
@@ -84,13 +83,11 @@ final class SimRepair implements Upkeep.Owner {
 
     void begin(ConsensusError.Corrupt damage) {
         node.say("repairs its disk: " + damage.message());
-        cluster.view().set(node.id(), Optional.empty());
-        cluster.decay().repairs(life);
+        cluster.engines().onStopped(node.id());
         List<Member> members = cluster.members().members();
         try {
             DamagedStorage damaged =
-                    DamagedStorage.open(
-                            node.disk(), cluster.storageContext(node), cluster::formats);
+                    DamagedStorage.open(node.disk(), cluster.storageContext(node), this::formats);
             holdings = damaged;
             repair = new Repair(damaged, link, node::say);
             transport.start();

@@ -18,13 +18,13 @@ final class SimTransport implements Transport {
 
     private static final int PAYLOAD_BYTES_MAX = 8 << 20;
 
-    private final SimLife<?> life;
+    private final SimProcess life;
     private final SimNetwork network;
     private final TreeMap<Integer, EnvelopeListener> listeners = new TreeMap<>();
     private final TreeMap<NodeId, Member> peers = new TreeMap<>();
     private boolean running;
 
-    SimTransport(SimLife<?> life, SimNetwork network, List<Member> members) {
+    SimTransport(SimProcess life, SimNetwork network, List<Member> members) {
         this.life = life;
         this.network = network;
         updatePeers(members);

@@ -25,7 +25,7 @@ final class SimWorkload {
     private static final double LEASED_SHARE_MIN = 0.5;
 
     private final World world;
-    private final SimCluster<?> cluster;
+    private final SimCluster cluster;
     private final Oracle oracle;
     private final SimRandom random;
     private final long thinkNanos;
@@ -36,7 +36,7 @@ final class SimWorkload {
     private boolean closing;
     private long decidedSinceClosing;
 
-    SimWorkload(World world, SimCluster<?> cluster, Oracle oracle, SimOptions options) {
+    SimWorkload(World world, SimCluster cluster, Oracle oracle, SimOptions options) {
         this.world = world;
         this.cluster = cluster;
         this.oracle = oracle;
@@ -91,7 +91,7 @@ final class SimWorkload {
     }
 
     /** Proposes a command whose outcome no client waits for. */
-    void proposeUnwatched(SimLife<?> at) {
+    void proposeUnwatched(SimProcess at) {
         ConsensusEngine engine = at.engineInUse();
         if (engine != null) {
             int operation = oracle.invoke();
@@ -108,7 +108,7 @@ final class SimWorkload {
                 : application.command(operation);
     }
 
-    void died(SimLife<?> life) {
+    void died(SimProcess life) {
         for (Client client : clients) {
             if (client.life == life) {
                 client.lose();
@@ -121,7 +121,7 @@ final class SimWorkload {
         private int target;
         private int operation;
         private int inHistory;
-        private @Nullable SimLife<?> life;
+        private @Nullable SimProcess life;
         private boolean stopped;
 
         void think() {
@@ -141,11 +141,9 @@ final class SimWorkload {
             if (elsewhere || cluster.node(target).life() == null) {
                 target = other;
             }
-            SimLife<?> at = cluster.node(target).life();
+            SimProcess at = cluster.node(target).life();
             ConsensusEngine engine = at == null ? null : at.engineInUse();
-            if (at == null || engine == null) {
-                think();
-            } else if (at.pausedUntil() > world.timeline.now()) {
+            if (at == null || engine == null || at.isPaused()) {
                 think();
             } else {
                 life = at;
@@ -156,7 +154,7 @@ final class SimWorkload {
             }
         }
 
-        private void ask(ConsensusEngine engine, SimLife<?> at, boolean reads, int bytes) {
+        private void ask(ConsensusEngine engine, SimProcess at, boolean reads, int bytes) {
             if (reads) {
                 read(engine, at);
             } else {
@@ -164,7 +162,7 @@ final class SimWorkload {
             }
         }
 
-        private void propose(ConsensusEngine engine, SimLife<?> at, int bytes) {
+        private void propose(ConsensusEngine engine, SimProcess at, int bytes) {
             int mine = oracle.invoke();
             operation = mine;
             inHistory = history.write(Registers.of(mine), Registers.value(mine));
@@ -186,7 +184,7 @@ final class SimWorkload {
                             });
         }
 
-        private void proposed(SimLife<?> at, int mine, ProposalResult result) {
+        private void proposed(SimProcess at, int mine, ProposalResult result) {
             int node = at.id().value() - 1;
             if (result instanceof ProposalResult.Decided decided) {
                 at.say("acknowledges operation ", mine);
@@ -209,7 +207,7 @@ final class SimWorkload {
             think();
         }
 
-        private void read(ConsensusEngine engine, SimLife<?> at) {
+        private void read(ConsensusEngine engine, SimProcess at) {
             long floor = oracle.acknowledged();
             boolean leased = readsUnderLeases && random.chance(0.7);
             operation = -1;
@@ -229,7 +227,7 @@ final class SimWorkload {
                             });
         }
 
-        private void didRead(SimLife<?> at, long floor, int register, int mine, ReadResult result) {
+        private void didRead(SimProcess at, long floor, int register, int mine, ReadResult result) {
             if (result instanceof ReadResult.Ready ready) {
                 MachineState state = at.machineState();
                 if (readsUnderLeases) {
@@ -248,7 +246,7 @@ final class SimWorkload {
 
         /** The value is correct, or the node says that it may be stale. */
         private void answer(
-                SimLife<?> at,
+                SimProcess at,
                 long floor,
                 ReadResult.Ready ready,
                 MachineState state,
@@ -257,7 +255,7 @@ final class SimWorkload {
             if (life != at) {
                 return;
             }
-            if (at.pausedUntil() > world.timeline.now()) {
+            if (at.isPaused()) {
                 world.timeline.at(
                         at.pausedUntil(), () -> answer(at, floor, ready, state, register, mine));
                 return;

@@ -1,11 +1,19 @@
 package io.quorate.testkit.sim;
 
+import io.quorate.api.Capability;
+import io.quorate.api.ConsensusEngine;
+import io.quorate.api.EngineContext;
 import io.quorate.api.LogFormat;
 import io.quorate.runtime.CoreFactory;
 import io.quorate.runtime.MessageCodec;
+import io.quorate.runtime.ProtocolCore;
+import io.quorate.runtime.host.EngineSpec;
+import io.quorate.runtime.host.ReplicaEngine;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,16 +95,21 @@ public final class Simulation<M> {
                 format);
     }
 
-    SimOptions options() {
-        return options;
-    }
-
-    CoreFactory<M> cores() {
-        return cores;
-    }
-
-    MessageCodec<M> codec() {
-        return codec;
+    /** Creates the real host on simulated lanes, around a core that {@code wrapper} may wrap. */
+    ConsensusEngine engine(
+            String name,
+            UnaryOperator<ProtocolCore<M>> wrapper,
+            EngineContext context,
+            SimLanes lanes) {
+        EngineSpec<M> spec =
+                new EngineSpec<>(
+                        name,
+                        EnumSet.allOf(Capability.class),
+                        core -> wrapper.apply(cores.create(core)),
+                        codec,
+                        1 << 10,
+                        options.tick());
+        return ReplicaEngine.onLanes(spec, context, lanes);
     }
 
     /** Adds a rule of the protocol; {@code eachWorld} creates an instance for each world. */
@@ -143,7 +156,7 @@ public final class Simulation<M> {
     }
 
     private SimulationFailure failure(long seed, String rule) {
-        SimCluster<M> again = world(seed, TRACE_LINES);
+        SimCluster again = world(seed, TRACE_LINES);
         List<String> trace = again.run().trace();
         String message =
                 "seed "
@@ -152,14 +165,21 @@ public final class Simulation<M> {
                         + rule
                         + System.lineSeparator()
                         + String.join(System.lineSeparator(), trace);
-        return new SimulationFailure(seed, message, again.cause());
+        return new SimulationFailure(seed, message, again.world().cause());
     }
 
-    private SimCluster<M> world(long seed, int linesMax) {
+    private SimCluster world(long seed, int linesMax) {
         World world =
                 new World(
                         options, seed, linesMax, applications == null ? null : applications.get());
-        return new SimCluster<>(
-                options, cores, codec, invariants.get(), changes, format, seed, world);
+        return new SimCluster(
+                options,
+                seed,
+                world,
+                cluster ->
+                        changes == null
+                                ? new FixedEngine<>(cluster, this, invariants.get())
+                                : new ChangingEngines(cluster, changes),
+                cluster -> format == null ? RepairExtension.NONE : new DiskDamage(cluster, format));
     }
 }

@@ -34,9 +34,7 @@ final class World {
         if (failure == null) {
             failure = rule;
             cause = reason;
-            if (trace.isTold()) {
-                trace.say(-1, "BROKEN: " + rule);
-            }
+            trace.say(-1, "BROKEN: " + rule);
         }
     }
 

@@ -1,53 +1,53 @@
 package io.quorate.testkit.sim;
 
-import io.quorate.api.Bytes;
 import io.quorate.api.Channel;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.Decision;
+import io.quorate.api.EngineContext;
 import io.quorate.api.EngineEvent;
+import io.quorate.api.EngineLimits;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.Envelope;
 import io.quorate.api.NodeId;
+import io.quorate.api.Settings;
 import io.quorate.api.Storage;
-import io.quorate.runtime.CoreStatus;
-import io.quorate.runtime.Input;
-import io.quorate.runtime.ProtocolCore;
+import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.testkit.sim.Trace.What;
 import java.io.IOException;
-import java.util.Optional;
+import java.time.Duration;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One life of a process, from its start to its death. All its effects on the world pass through
  * {@link #effect}, where it may die.
  */
-final class SimLife<M> {
+final class SimProcess {
 
-    private static final int TEXT_MAX = 200;
+    private static final EngineLimits LIMITS =
+            new EngineLimits(1 << 12, 256, 1 << 20, 256, Duration.ofSeconds(2));
 
-    private final SimCluster<M> cluster;
+    private final SimCluster cluster;
+    private final RepairExtension repairs;
     private final World world;
-    private final SimNode<M> node;
+    private final SimNode node;
     private final SimRandom random;
     private final SimLanes lanes;
     private final SimMachine machine;
     private final SimTransport transport;
-    private final SimRepair repair;
-    private @Nullable ProtocolCore<M> core;
+
     private @Nullable Storage storage;
     private @Nullable ConsensusEngine engine;
     private boolean running;
     private boolean dead;
     private int effectsLeft;
     private boolean onlyDisk;
-    private long decided;
-    private long decidedInStatus;
-    private boolean askStatus;
 
-    SimLife(SimCluster<M> cluster, World world, SimNode<M> node, SimRandom random) {
+    SimProcess(SimCluster cluster, World world, SimNode node, SimRandom random) {
         this.cluster = cluster;
+        this.repairs = cluster.repairs();
         this.world = world;
         this.node = node;
         this.random = random;
@@ -56,11 +56,23 @@ final class SimLife<M> {
                 new SimMachine(
                         this, random.split("machine"), world.swarm.flushShare, world.application);
         this.transport = new SimTransport(this, cluster.network(), cluster.members().members());
-        this.repair = new SimRepair(cluster, world, node, this, transport, random.split("repair"));
     }
 
     NodeId id() {
         return node.id();
+    }
+
+    SimNode node() {
+        return node;
+    }
+
+    SimTransport transport() {
+        return transport;
+    }
+
+    /** The random stream of this process, from which its parts split their own. */
+    SimRandom random() {
+        return random;
     }
 
     boolean isDead() {
@@ -90,7 +102,7 @@ final class SimLife<M> {
     /** Whether an engine runs on a node. */
     boolean isRunning(NodeId id) {
         for (int i = 0; i < cluster.size(); i++) {
-            SimLife<M> life = cluster.node(i).life();
+            SimProcess life = cluster.node(i).life();
             if (life != null && life.id().equals(id)) {
                 return life.engineInUse() != null;
             }
@@ -117,31 +129,46 @@ final class SimLife<M> {
 
     private void open() {
         try {
-            storage = cluster.openStorage(node, lanes, repair);
-            engine = cluster.createEngine(this, storage, transport, machine, lanes, random);
+            UUID opening = cluster.openingId(node);
+            storage =
+                    StoredGroup.open(
+                                    context -> repairs.open(this, context, lanes, opening),
+                                    cluster.storageContext(node),
+                                    0)
+                            .storage();
+            engine = cluster.engines().create(this, engineContext(storage), lanes, random);
             engine.addListener(this::heard);
             engine.start();
             transport.start();
             running = true;
-            repair.engineStarted(engine);
+            repairs.onEngineStarted(this, engine);
         } catch (ConsensusException e) {
-            if (cluster.repairs()
-                    && node.isRotten()
-                    && e.error() instanceof ConsensusError.Corrupt damage) {
+            if (repairs.covers(node) && e.error() instanceof ConsensusError.Corrupt damage) {
                 if (storage != null) {
                     storage.close();
                     storage = null;
                 }
                 lanes.close();
-                repair.begin(damage);
+                repairs.repair(this, damage);
             } else {
                 ended(e.error());
             }
         }
     }
 
-    SimRepair repair() {
-        return repair;
+    private EngineContext engineContext(Storage opened) {
+        return new EngineContext(
+                SimCluster.NAME,
+                0,
+                0,
+                id(),
+                cluster.members(),
+                transport,
+                opened,
+                machine,
+                LIMITS,
+                Settings.defaults(SimCluster.PROVIDER),
+                random.split("core").nextLong());
     }
 
     /** Runs an action of this process. A crash ends it; any other exception is a bug. */
@@ -193,7 +220,7 @@ final class SimLife<M> {
         node.say("is stopped");
         run(
                 () -> {
-                    repair.close();
+                    repairs.onStopping(this);
                     used.close();
                     transport.close();
                     opened.close();
@@ -235,7 +262,7 @@ final class SimLife<M> {
     void end(CrashMode mode) {
         dead = true;
         running = false;
-        cluster.view().set(id(), Optional.empty());
+        cluster.engines().onStopped(id());
         node.ended(this, mode);
     }
 
@@ -243,9 +270,7 @@ final class SimLife<M> {
         if (dead) {
             return;
         }
-        if (cluster.changesEngines()) {
-            cluster.nemesis().engineChanges(this, event);
-        }
+
         switch (event.kind()) {
             case FAILED -> world.timeline.after(1, this::failed);
             case SNAPSHOT_TAKEN -> world.stats.count(Metric.SNAPSHOTS_TAKEN);
@@ -271,7 +296,7 @@ final class SimLife<M> {
             return;
         }
         node.say("fails: " + error.message());
-        boolean isDamaged = cluster.repairs() && node.isRotten();
+        boolean isDamaged = repairs.covers(node);
         if (isDamaged && running && error instanceof ConsensusError.Corrupt) {
             stop();
             return;
@@ -289,99 +314,20 @@ final class SimLife<M> {
         end(node.drawCrashMode());
     }
 
+    /** Whether the process is paused at present. */
+    boolean isPaused() {
+        return node.pausedUntil() > world.timeline.now();
+    }
+
     void takeSnapshot() {
         if (engine != null) {
             engine.snapshot();
         }
     }
 
-    ProtocolCore<M> observe(ProtocolCore<M> created) {
-        core = created;
-        cluster.view().set(id(), Optional.of(created));
-        return new ObservedCore<>(created, this);
-    }
-
-    void startsAt(long applied) {
-        decided = applied;
-        if (applied != machine.lastApplied()) {
-            world.fail(
-                    "node "
-                            + id()
-                            + " starts at "
-                            + applied
-                            + " with a state of "
-                            + machine.lastApplied());
-        }
-    }
-
-    void steps(Input<M> input) {
-        world.stats.count(Metric.STEPS);
-        if (input instanceof Input.SnapshotInstalled<M> installed) {
-            decided = Math.max(decided, installed.snapshot().position());
-        }
-        if (world.trace.isTold() && !(input instanceof Input.Tick)) {
-            node.say("takes " + shorten(input));
-        }
-    }
-
-    /** A step has ended, and its effects have not taken place yet. */
-    void stepped() {
-        if (askStatus && core != null) {
-            askStatus = false;
-            checkStatus(core.status());
-        }
-        cluster.checkInvariants(this);
-    }
-
-    /** The host reads the status all the time; a change of roles is checked in its own step. */
-    void checkStatus(CoreStatus status) {
-        if (status.leading()) {
-            cluster.oracle().leads(node.index(), status.epoch());
-        }
-        if (status.decided() < decidedInStatus) {
-            world.fail(
-                    "node "
-                            + id()
-                            + " had decided "
-                            + decidedInStatus
-                            + ", and now says "
-                            + status.decided());
-        }
-        decidedInStatus = status.decided();
-    }
-
-    void sends(NodeId to, M message, boolean whenDurable) {
-        if (world.trace.isTold()) {
-            String when = whenDurable ? "sends when durable to n" : "sends to n";
-            node.say(when + to + " " + shorten(message));
-        }
-    }
-
-    /** The core decided a position, with or without a command. */
-    void decides(long position, @Nullable Bytes command) {
-        if (position != decided + 1) {
-            world.fail("node " + id() + " decides " + position + " after " + decided);
-        }
-        decided = position;
-        if (command == null) {
-            cluster.oracle().decidedInternally(node.index(), position);
-        } else {
-            cluster.oracle().decided(node.index(), position, command);
-        }
-        say("decides ", position);
-    }
-
-    void tells(EngineEvent.Kind kind, String detail) {
-        askStatus = true;
-        cluster.nemesis().roleChanges(this, kind);
-        if (world.trace.isTold()) {
-            node.say(kind + ": " + detail);
-        }
-    }
-
     void applied(long before, Decision decision, MachineState after) {
         say("applies ", decision.position());
-        if (cluster.changesEngines()) {
+        if (cluster.engines().isChanging()) {
             cluster.oracle().appliedFirst(node.index(), decision.position(), decision.command());
         }
         cluster.oracle()
@@ -394,14 +340,10 @@ final class SimLife<M> {
     }
 
     void restored(MachineState state) {
-        if (cluster.changesEngines()) {
+        if (cluster.engines().isChanging()) {
             cluster.oracle().reached(node.index(), state.position());
         }
         cluster.oracle().restored(node.index(), state);
-    }
-
-    void coreFailed(Throwable failure) {
-        world.fail("the core of node " + id() + " failed: " + failure, failure);
     }
 
     void say(String what, long number) {
@@ -411,14 +353,10 @@ final class SimLife<M> {
     }
 
     String explain() {
-        if (repair.awaitedPosition() > 0) {
-            return "is repaired, and waits for position " + repair.awaitedPosition();
+        long awaited = repairs.awaitedPosition(this);
+        if (awaited > 0) {
+            return "is being repaired, and waits for position " + awaited;
         }
         return dead || engine == null ? "is down" : engine.explain();
-    }
-
-    private static String shorten(Object value) {
-        String text = value.toString();
-        return text.length() <= TEXT_MAX ? text : text.substring(0, TEXT_MAX) + "…";
     }
 }

@@ -1,14 +1,19 @@
 package io.quorate.testkit.sim;
 
 import io.quorate.api.ConsensusEngine;
+import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineStatus;
+import io.quorate.api.LogFormat;
 import io.quorate.api.NodeId;
+import io.quorate.api.Storage;
+import io.quorate.api.StorageContext;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.function.Predicate;
 
 /**
@@ -19,7 +24,7 @@ import java.util.function.Predicate;
  * it gets its undamaged disk back, which is safe while it has not run. Any other node that stays
  * out breaks a rule.
  */
-final class Decay {
+final class DiskDamage implements RepairExtension {
 
     private static final long LOOK_NANOS = 3_000_000_000L;
 
@@ -33,8 +38,13 @@ final class Decay {
             SimDisk.Image image, MachineState state, boolean isRepairable, long epoch) {}
 
     private final World world;
-    private final SimCluster<?> cluster;
+    private final SimCluster cluster;
+    private final LogFormat format;
     private final SimRandom random;
+
+    /** The repair of the newest process of each node. */
+    private final Map<NodeId, SimRepair> repairs = new TreeMap<>();
+
     private final Map<NodeId, Before> damaged = new TreeMap<>();
 
     /** The nodes whose disks may have damage that nothing has found yet. */
@@ -43,17 +53,19 @@ final class Decay {
     private long calmNanos;
     private boolean areAllDamaged;
 
-    Decay(World world, SimCluster<?> cluster) {
-        this.world = world;
+    DiskDamage(SimCluster cluster, LogFormat format) {
+        this.world = cluster.world();
+        this.format = format;
         this.cluster = cluster;
         this.random = world.random.split("decay");
     }
 
     private boolean isOn() {
-        return cluster.repairs() && world.swarm.has(Fault.BIT_ROT) && cluster.size() > 2;
+        return world.swarm.has(Fault.BIT_ROT) && cluster.size() > 2;
     }
 
-    void start() {
+    @Override
+    public void start() {
         if (isOn() && !cluster.isCalm()) {
             world.timeline.after(
                     random.exponential(world.swarm.crashEveryNanos),
@@ -66,18 +78,19 @@ final class Decay {
         }
     }
 
-    void calm() {
+    @Override
+    public void onCalm() {
         calmNanos = world.timeline.now();
     }
 
-    private boolean isLast(SimNode<?> node) {
+    private boolean isLast(SimNode node) {
         return node.index() == cluster.size() - 1;
     }
 
     /** Only the last node may be lost, so only it gets damage that cannot be undone or noticed. */
-    private void strike(SimNode<?> node) {
-        SimLife<?> life = node.life();
-        boolean runs = life != null && life.engineInUse() != null;
+    private void strike(SimNode node) {
+        SimProcess life = node.life();
+        boolean runs = node.engine() != null;
         if (node.isLost()) {
             return;
         }
@@ -96,8 +109,8 @@ final class Decay {
     }
 
     /** After a regular stop, damage to anything but the redundancy itself is repairable. */
-    private void stopAndHarm(SimNode<?> node, boolean losesData) {
-        SimLife<?> life = Objects.requireNonNull(node.life());
+    private void stopAndHarm(SimNode node, boolean losesData) {
+        SimProcess life = Objects.requireNonNull(node.life());
         long epoch = Objects.requireNonNull(life.engineInUse()).status().epoch();
         node.calm();
         life.stop();
@@ -109,7 +122,7 @@ final class Decay {
                         node.disk().image(),
                         node.durable(),
                         isSound,
-                        isSound && !cluster.changesEngines() ? epoch : 0));
+                        isSound && !cluster.engines().isChanging() ? epoch : 0));
         if (losesData) {
             harm(node, name -> name.endsWith(".wal"), Harm.values());
             harm(node, name -> name.endsWith(".wal"), Harm.values());
@@ -129,7 +142,7 @@ final class Decay {
     }
 
     /** A failed write may have left a snapshot without the copy that its repair needs. */
-    private boolean hasLostHeaderCopy(SimNode<?> node, String snapshot) {
+    private boolean hasLostHeaderCopy(SimNode node, String snapshot) {
         String group = snapshot.substring(snapshot.indexOf('-') + 1, snapshot.lastIndexOf('-'));
         return cluster.disksFail() && !node.disk().names().contains("copy-of-header-" + group);
     }
@@ -137,8 +150,8 @@ final class Decay {
     /**
      * A lost file is always noticed. A flipped bit in the last batch may look like a torn write.
      */
-    private void crashAndHarm(SimNode<?> node) {
-        SimLife<?> life = node.life();
+    private void crashAndHarm(SimNode node) {
+        SimProcess life = node.life();
         if (life != null) {
             life.die(node.drawCrashMode());
         }
@@ -162,7 +175,7 @@ final class Decay {
         LOSS
     }
 
-    private void harm(SimNode<?> node, Predicate<String> which, Harm... kinds) {
+    private void harm(SimNode node, Predicate<String> which, Harm... kinds) {
         List<String> names = node.disk().names().stream().filter(which).toList();
         if (names.isEmpty()) {
             return;
@@ -183,13 +196,14 @@ final class Decay {
      *
      * @return false if this world has no such damage
      */
-    boolean damageAll() {
+    @Override
+    public boolean damageAll() {
         if (!isOn()) {
             return false;
         }
         world.stats.count(Metric.MAJORITIES_DAMAGED);
         areAllDamaged = true;
-        calm();
+        onCalm();
         int keeper = random.below(cluster.size() - 1);
 
         for (int i = 0; i < cluster.size(); i++) {
@@ -200,26 +214,61 @@ final class Decay {
         return true;
     }
 
-    /** A repair begins, and may be cut short at any write. */
-    void repairs(SimLife<?> life) {
+    /** This class damages the disks itself. */
+    @Override
+    public void flipBit(SimNode node) {}
+
+    @Override
+    public boolean covers(SimNode node) {
+        return node.isRotten();
+    }
+
+    @Override
+    public Storage open(SimProcess life, StorageContext context, SimLanes lanes, UUID opening) {
+        SimRepair repair = new SimRepair(cluster, life, format);
+        repairs.put(life.id(), repair);
+        return repair.open(context, lanes, opening);
+    }
+
+    private SimRepair repairOf(NodeId node) {
+        return Objects.requireNonNull(repairs.get(node));
+    }
+
+    @Override
+    public void onStopping(SimProcess life) {
+        repairOf(life.id()).close();
+    }
+
+    @Override
+    public long awaitedPosition(SimProcess life) {
+        return repairOf(life.id()).awaitedPosition();
+    }
+
+    /** In worlds with crashes, the process may die at any write of the repair. */
+    @Override
+    public void repair(SimProcess life, ConsensusError.Corrupt damage) {
         if (world.swarm.has(Fault.CRASH) && random.chance(0.4)) {
             life.dieAtEffect(1 + random.below(48), true);
         }
+        repairOf(life.id()).begin(damage);
     }
 
-    void started(SimNode<?> node, EngineStatus status) {
-        Before before = damaged.remove(node.id());
-        if (before != null && status.epoch() < before.epoch) {
+    @Override
+    public void onEngineStarted(SimProcess life, ConsensusEngine engine) {
+        Before before = damaged.remove(life.id());
+        if (before != null && engine.status().epoch() < before.epoch) {
             world.fail(
                     "node "
-                            + node.id()
+                            + life.id()
                             + " has forgotten epoch "
                             + before.epoch
                             + " in its repair");
         }
+        repairOf(life.id()).startScrubbing(engine);
     }
 
-    void refused(SimNode<?> node, String why) {
+    @Override
+    public void onRefused(SimNode node, String why) {
         Before before = damaged.get(node.id());
         if (before != null && before.isRepairable) {
             world.fail("node " + node.id() + " refuses damage that it can repair: " + why);
@@ -227,13 +276,13 @@ final class Decay {
         giveUp(node, why);
     }
 
-    private void giveUp(SimNode<?> node, String why) {
-        SimLife<?> life = node.life();
+    private void giveUp(SimNode node, String why) {
+        SimProcess life = node.life();
         if (life != null) {
             life.end(CrashMode.KEEP_ALL);
         }
         if (damaged.containsKey(node.id())) {
-            undo(node);
+            undoDamage(node);
         } else if (worn.contains(node.id())) {
             node.lose(why);
         } else {
@@ -242,7 +291,8 @@ final class Decay {
     }
 
     /** Gives a node that is down its disk back, if it has not run since the damage. */
-    void undo(SimNode<?> node) {
+    @Override
+    public void undoDamage(SimNode node) {
         Before before = damaged.remove(node.id());
         if (before != null) {
             node.say("gets its undamaged disk back");
@@ -252,35 +302,32 @@ final class Decay {
     }
 
     /** Ends the wait of a node for data that no peer can give. Called while the world is calm. */
-    void rescue() {
+    @Override
+    public void whileConverging() {
         if (!isOn() || world.timeline.now() - calmNanos < LOOK_NANOS) {
             return;
         }
-        for (int i = 0; i < cluster.size(); i++) {
-            SimLife<?> life = cluster.node(i).life();
-            long awaited = life == null ? 0 : life.repair().awaitedPosition();
-            if (awaited > 0 && !canBeHelped(cluster.node(i), awaited)) {
-                giveUp(cluster.node(i), "no peer has position " + awaited);
-                calm();
+        for (SimNode node : cluster.nodes()) {
+            SimProcess life = node.life();
+            long awaited = life == null ? 0 : awaitedPosition(life);
+            if (awaited > 0 && !canBeHelped(node, awaited)) {
+                giveUp(node, "no peer has position " + awaited);
+                onCalm();
                 return;
             }
         }
     }
 
     /** A peer can help if it runs the same generation, and leads or has applied the position. */
-    private boolean canBeHelped(SimNode<?> node, long awaited) {
-        for (int i = 0; i < cluster.size(); i++) {
-            SimLife<?> peer = cluster.node(i).life();
-            ConsensusEngine engine = peer == null ? null : peer.engineInUse();
-            if (peer != null
-                    && engine != null
-                    && peer.repair()
-                            .logs()
-                            .equals(Objects.requireNonNull(node.life()).repair().logs())) {
+    private boolean canBeHelped(SimNode node, long awaited) {
+        for (SimNode peer : cluster.nodes()) {
+            ConsensusEngine engine = peer.engine();
+            if (engine != null && repairOf(peer.id()).logs().equals(repairOf(node.id()).logs())) {
                 EngineStatus status = engine.status();
                 if (status.membership().contains(node.id())
                         && (status.leading()
-                                || (status.applied() >= awaited && !cluster.changesEngines()))) {
+                                || (status.applied() >= awaited
+                                        && !cluster.engines().isChanging()))) {
                     return true;
                 }
             }

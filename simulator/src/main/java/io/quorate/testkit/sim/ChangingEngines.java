@@ -1,0 +1,237 @@
+package io.quorate.testkit.sim;
+
+import io.quorate.api.Beginning;
+import io.quorate.api.Capability;
+import io.quorate.api.ConsensusEngine;
+import io.quorate.api.ConsensusException;
+import io.quorate.api.EngineContext;
+import io.quorate.api.EngineEvent;
+import io.quorate.api.EngineProvider;
+import io.quorate.api.LogFormat;
+import io.quorate.api.Membership;
+import io.quorate.api.MembershipChange;
+import io.quorate.api.NodeId;
+import io.quorate.api.Settings;
+import io.quorate.runtime.generation.EngineChange;
+import io.quorate.runtime.generation.Engines;
+import io.quorate.runtime.generation.Generation;
+import io.quorate.runtime.generation.SwitchableEngine;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** Changes the engine of one world at random times, and checks that no change loses members. */
+final class ChangingEngines implements EngineExtension {
+
+    private static final long MEAN_INTERVAL_NANOS = 400_000_000;
+
+    private final SimCluster cluster;
+    private final World world;
+    private final EngineChanges changes;
+    private final SimRandom random;
+
+    /** For each generation, the newest membership that was confirmed in it. */
+    private final TreeMap<Integer, Membership> confirmed = new TreeMap<>();
+
+    ChangingEngines(SimCluster cluster, EngineChanges changes) {
+        this.cluster = cluster;
+        this.world = cluster.world();
+        this.changes = changes;
+        this.random = world.random.split("engine changes");
+    }
+
+    @Override
+    public boolean isChanging() {
+        return true;
+    }
+
+    @Override
+    public Optional<LogFormat> logFormat(String engine, LogFormat first) {
+        return engine.equals(SimCluster.PROVIDER.name())
+                ? Optional.of(first)
+                : Optional.ofNullable(changes.kinds().get(engine))
+                        .flatMap(kind -> kind.provider().logFormat());
+    }
+
+    // ---- the engine of a node ----
+
+    @Override
+    public ConsensusEngine create(
+            SimProcess life, EngineContext context, SimLanes unused, SimRandom ofProcess) {
+        SimRandom streams = ofProcess.split("changes");
+        int[] created = {0};
+        Supplier<SimLanes> lanes = () -> new SimLanes(life, world, streams.split(created[0]++));
+        List<EngineProvider> providers = new ArrayList<>();
+        for (EngineChanges.Kind kind : changes.kinds().values()) {
+            providers.add(new Simulated(kind.provider(), kind.simulation(), lanes));
+        }
+        SwitchableEngine engine =
+                SwitchableEngine.onLanes(
+                        context,
+                        changes.first(),
+                        new Engines(providers, name -> Map.of()),
+                        new SimLanes(life, world, streams.split("lanes")));
+        engine.addListener(event -> onEvent(life, engine, event));
+        return engine;
+    }
+
+    private void onEvent(SimProcess life, SwitchableEngine engine, EngineEvent event) {
+        if (life.isDead()) {
+            return;
+        }
+        if (event.kind() == EngineEvent.Kind.PROTOCOL) {
+            String firstWord = event.detail().replaceAll("[ ,:].*", "");
+            changes.count(firstWord);
+            life.say(event.detail() + " at ", event.position());
+            if (firstWord.equals("served")) {
+                engine.generation().ifPresent(this::checkMembers);
+            }
+        }
+        cluster.nemesis().engineChanges(life, event);
+    }
+
+    /** A generation must begin with the members that were confirmed last before it. */
+    private void checkMembers(Generation begun) {
+        for (Membership newest : confirmed.headMap(begun.number()).values()) {
+            boolean isLast = newest.version() == begun.versions() - 1;
+            if (newest.version() >= begun.versions()
+                    || (isLast && !newest.members().equals(begun.members().members()))) {
+                world.fail(begun + " begins without a change that was confirmed: " + newest);
+            }
+        }
+    }
+
+    @Override
+    public Consumer<Membership> onMembershipRequested(ConsensusEngine engine) {
+        Optional<Generation> requestedIn = ((SwitchableEngine) engine).generation();
+        return members ->
+                requestedIn.ifPresent(
+                        generation ->
+                                confirmed.merge(
+                                        generation.number(), members, ChangingEngines::newer));
+    }
+
+    private static Membership newer(Membership one, Membership other) {
+        return one.version() > other.version() ? one : other;
+    }
+
+    /**
+     * An engine that runs a simulation's cores on simulated lanes, under the real provider's name.
+     */
+    private record Simulated(
+            EngineProvider real, Simulation<?> simulation, Supplier<SimLanes> lanes)
+            implements EngineProvider {
+
+        @Override
+        public String name() {
+            return real.name();
+        }
+
+        @Override
+        public String description() {
+            return real.description();
+        }
+
+        @Override
+        public Set<Capability> capabilities() {
+            return EnumSet.allOf(Capability.class);
+        }
+
+        @Override
+        public int protocolVersion() {
+            return real.protocolVersion();
+        }
+
+        @Override
+        public ConsensusEngine create(EngineContext context) {
+            return simulation.engine(name(), UnaryOperator.identity(), context, lanes.get());
+        }
+
+        @Override
+        public Beginning beginning(long position, Membership members, Settings settings) {
+            return real.beginning(position, members, Settings.defaults(real));
+        }
+    }
+
+    // ---- the operator ----
+
+    @Override
+    public void start() {
+        world.timeline.after(
+                random.exponential(MEAN_INTERVAL_NANOS),
+                () -> {
+                    if (!cluster.isCalm()) {
+                        requestChange();
+                        start();
+                    }
+                });
+    }
+
+    private void requestChange() {
+        String next =
+                new ArrayList<>(changes.kinds().keySet()).get(random.below(changes.kinds().size()));
+        boolean leavesOutStopped = random.chance(0.5);
+        Set<NodeId> stopped = new HashSet<>();
+        List<SimProcess> leaders = new ArrayList<>();
+        for (SimNode node : cluster.nodes()) {
+            ConsensusEngine engine = node.engine();
+            if (engine == null) {
+                stopped.add(node.id());
+            } else if (engine.status().leading()) {
+                leaders.add(Objects.requireNonNull(node.life()));
+            }
+        }
+        if (leaders.isEmpty()) {
+            return;
+        }
+        SimProcess at = leaders.get(random.below(leaders.size()));
+        if (at.isPaused() || !(at.engineInUse() instanceof SwitchableEngine engine)) {
+            return;
+        }
+        if (cluster.options().operated() && random.chance(0.4)) {
+            addAllNodes(at, engine);
+        }
+        stopped.removeIf(node -> !engine.status().membership().contains(node));
+        EngineChange change = EngineChange.to(next).without(leavesOutStopped ? stopped : Set.of());
+        at.say("is asked for engine " + next + "; members left out: ", change.without().size());
+        changes.count("asked");
+        at.run(
+                () ->
+                        engine.changeEngine(change)
+                                .whenComplete((done, failure) -> onCompleted(at, failure)));
+    }
+
+    /** Races with the engine change, which has not asked a new member whether it has the engine. */
+    private void addAllNodes(SimProcess at, SwitchableEngine engine) {
+        Consumer<Membership> onConfirmed = onMembershipRequested(engine);
+        MembershipChange all =
+                new MembershipChange(
+                        engine.status().membership().version(), cluster.members().members());
+        at.run(() -> engine.changeMembership(all).thenAccept(onConfirmed));
+    }
+
+    private void onCompleted(SimProcess at, @Nullable Throwable failure) {
+        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        if (cause == null) {
+            changes.count("changed");
+        } else if (cause instanceof ConsensusException known) {
+            changes.count("failed with " + known.error().getClass().getSimpleName());
+            at.node().say("did not change its engine: " + known.getMessage());
+        } else {
+            world.fail(
+                    "node " + at.id() + " failed an engine change with an unexpected exception",
+                    cause);
+        }
+    }
+}

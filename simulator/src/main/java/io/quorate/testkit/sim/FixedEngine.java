@@ -1,0 +1,53 @@
+package io.quorate.testkit.sim;
+
+import io.quorate.api.ConsensusEngine;
+import io.quorate.api.EngineContext;
+import io.quorate.api.NodeId;
+import io.quorate.runtime.ProtocolCore;
+import java.util.Optional;
+
+/** Runs one protocol on all nodes, observes its cores, and checks its invariant after each step. */
+final class FixedEngine<M> implements EngineExtension {
+
+    private final SimCluster cluster;
+    private final Simulation<M> simulation;
+    private final ClusterInvariant<M> invariant;
+    private final ClusterView<M> view;
+
+    FixedEngine(SimCluster cluster, Simulation<M> simulation, ClusterInvariant<M> invariant) {
+        this.cluster = cluster;
+        this.simulation = simulation;
+        this.invariant = invariant;
+        this.view = new ClusterView<>(cluster.size());
+    }
+
+    @Override
+    public ConsensusEngine create(
+            SimProcess life, EngineContext context, SimLanes lanes, SimRandom random) {
+        return simulation.engine(
+                SimCluster.PROVIDER.name(), core -> observe(core, life), context, lanes);
+    }
+
+    private ProtocolCore<M> observe(ProtocolCore<M> core, SimProcess life) {
+        view.set(life.id(), Optional.of(core));
+        return new ObservedCore<>(core, cluster, life, () -> checkInvariant(life.id()));
+    }
+
+    private void checkInvariant(NodeId stepped) {
+        try {
+            invariant.check(stepped, view);
+        } catch (RuntimeException | AssertionError e) {
+            cluster.world().fail("after a step of node " + stepped + ": " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public boolean isChanging() {
+        return false;
+    }
+
+    @Override
+    public void onStopped(NodeId node) {
+        view.set(node, Optional.empty());
+    }
+}

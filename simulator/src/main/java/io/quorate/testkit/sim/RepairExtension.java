@@ -1,0 +1,76 @@
+package io.quorate.testkit.sim;
+
+import io.quorate.api.ConsensusEngine;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.Storage;
+import io.quorate.api.StorageContext;
+import io.quorate.runtime.storage.WalStorage;
+import java.util.UUID;
+
+/**
+ * Decides how the nodes of one world treat a damaged disk. By default they repair nothing, and such
+ * a node stays down; with {@link DiskDamage} they run the real repair.
+ */
+interface RepairExtension {
+
+    /** Nodes repair nothing. */
+    RepairExtension NONE = new RepairExtension() {};
+
+    // ---- the phases of the world ----
+
+    /** Called once, when the world begins. */
+    default void start() {}
+
+    /** Called when the fault phase ends. */
+    default void onCalm() {}
+
+    /** Called repeatedly while the world waits for the nodes to agree. */
+    default void whileConverging() {}
+
+    /** Damages all nodes once they agree, and returns false if this world has no such phase. */
+    default boolean damageAll() {
+        return false;
+    }
+
+    // ---- a node ----
+
+    /** Flips a bit on the disk of a node that is down. */
+    default void flipBit(SimNode node) {
+        node.rot();
+    }
+
+    /** Whether the node's disk was damaged, and the node is expected to repair it. */
+    default boolean covers(SimNode node) {
+        return false;
+    }
+
+    /** The node has refused to start with its damaged disk. */
+    default void onRefused(SimNode node, String why) {
+        node.lose(why);
+    }
+
+    /** Undoes the damage to a node that is down, before its disk is copied or replaced. */
+    default void undoDamage(SimNode node) {}
+
+    // ---- a process ----
+
+    /** Opens the real storage on the node's simulated disk. */
+    default Storage open(SimProcess life, StorageContext context, SimLanes lanes, UUID opening) {
+        return WalStorage.open(life.node().disk(), context, lanes::disk, opening);
+    }
+
+    default void onEngineStarted(SimProcess life, ConsensusEngine engine) {}
+
+    /** Called first in a clean stop. */
+    default void onStopping(SimProcess life) {}
+
+    /** Runs the repair instead of an engine. Only called if this {@link #covers} the node. */
+    default void repair(SimProcess life, ConsensusError.Corrupt damage) {
+        throw new IllegalStateException("this world has no repair");
+    }
+
+    /** The position for which the repair waits for a peer; 0 if it does not wait. */
+    default long awaitedPosition(SimProcess life) {
+        return 0;
+    }
+}
