@@ -3,26 +3,20 @@ package io.quorate.paxos;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
-import io.quorate.paxos.core.PaxosBug;
 import io.quorate.paxos.core.PaxosConfig;
-import io.quorate.paxos.core.PaxosCore;
 import io.quorate.paxos.core.PaxosInvariant;
 import io.quorate.paxos.core.PaxosLogFormat;
 import io.quorate.paxos.core.PaxosMessage;
-import io.quorate.paxos.core.TamperedCore;
+import io.quorate.paxos.core.WitnessedCore;
 import io.quorate.runtime.CoreFactory;
 import io.quorate.runtime.CoreFactory.CoreContext;
 import io.quorate.runtime.core.Priority;
-import io.quorate.testkit.sim.Fault;
-import io.quorate.testkit.sim.OneElectionPerLife;
 import io.quorate.testkit.sim.SimOptions;
 import io.quorate.testkit.sim.SimRequest;
 import io.quorate.testkit.sim.Simulation;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.function.Function;
 
 /** Paxos nodes in simulated worlds, with small limits so that much happens in little time. */
@@ -49,7 +43,7 @@ final class PaxosSimulation {
     /**
      * The part of a promise that counts when one clock is 20 % too fast and another 20 % too slow.
      */
-    private static final int LEASE_PERCENT = 66;
+    static final int LEASE_PERCENT = 66;
 
     private PaxosSimulation() {}
 
@@ -89,11 +83,8 @@ final class PaxosSimulation {
         return of(
                         leased(options, seed),
                         context ->
-                                new TamperedCore(
-                                        context,
-                                        configs.apply(context.self()),
-                                        voters -> quorum,
-                                        PaxosBug.NONE))
+                                new WitnessedCore(
+                                        context, configs.apply(context.self()), voters -> quorum))
                 .repairing(new PaxosLogFormat());
     }
 
@@ -107,52 +98,11 @@ final class PaxosSimulation {
     private static Simulation<PaxosMessage> of(long seed, SimOptions options, Kind kind) {
         SimOptions operated = leased(operated(options, seed), seed);
         Function<NodeId, PaxosConfig> configs = configs(seed, operated.operated());
-        return of(operated, context -> core(kind, PaxosBug.NONE, configs, context))
+        return of(operated, context -> core(kind, configs, context))
                 .repairing(new PaxosLogFormat());
     }
 
-    static Simulation<PaxosMessage> of(SimOptions options, PaxosBug bug) {
-        PaxosConfig config = options.leases() ? config().withLeases(LEASE_PERCENT) : config();
-        return of(options, context -> core(Kind.MAJORITY, bug, id -> config, context));
-    }
-
-    /** Worlds in which leaders are cut off, and do not know that others lead. */
-    static Simulation<PaxosMessage> deposed(PaxosBug bug) {
-        return of(
-                SimOptions.DEFAULT
-                        .withNodes(3, 3)
-                        .withOperationsPerSecond(200)
-                        .withFaults(
-                                EnumSet.of(Fault.PARTITION, Fault.ONE_WAY_CUT, Fault.CLOCK_RATE))
-                        .withLeases(),
-                bug);
-    }
-
-    /** Worlds in which the disk of one node is replaced now and then. */
-    static Simulation<PaxosMessage> amnesia(PaxosBug bug) {
-        EnumSet<Fault> faults = EnumSet.of(Fault.AMNESIA, Fault.CRASH, Fault.LOSS);
-        if (bug == PaxosBug.AMNESIA_UNSEEN) {
-            faults.add(Fault.DISGUISE);
-        }
-        return of(
-                SimOptions.DEFAULT
-                        .withNodes(3, 5)
-                        .withOperationsPerSecond(100)
-                        .withFaults(faults)
-                        .harshly(),
-                bug);
-    }
-
-    /** One node alone, whose syncs take as long as nodes wait for a leader. */
-    static Simulation<PaxosMessage> aloneOnASlowDisk() {
-        SimOptions options = SimOptions.DEFAULT.withNodes(1, 1).withFaults(Set.of(Fault.SLOW_DISK));
-        // Not a TamperedCore, which campaigns now and then when it need not.
-        return of(options.harshly(), context -> new PaxosCore(context, config()))
-                .withInvariant(OneElectionPerLife::new);
-    }
-
-    private static Simulation<PaxosMessage> of(
-            SimOptions options, CoreFactory<PaxosMessage> cores) {
+    static Simulation<PaxosMessage> of(SimOptions options, CoreFactory<PaxosMessage> cores) {
         return Simulation.of(options, cores, new PaxosCodec()).withInvariant(PaxosInvariant::new);
     }
 
@@ -169,8 +119,8 @@ final class PaxosSimulation {
         return SIZES[(int) Math.floorMod(seed, (long) SIZES.length)];
     }
 
-    private static TamperedCore core(
-            Kind kind, PaxosBug bug, Function<NodeId, PaxosConfig> configs, CoreContext context) {
+    private static WitnessedCore core(
+            Kind kind, Function<NodeId, PaxosConfig> configs, CoreContext context) {
         List<Member> members = new ArrayList<>(context.initialMembers().members());
         if (kind == Kind.GRID && members.size() > 4 && members.size() % 2 == 1) {
             Member last = members.remove(members.size() - 1);
@@ -182,19 +132,13 @@ final class PaxosSimulation {
                         Membership.initial(members),
                         context.seed(),
                         context.tick());
-        return new TamperedCore(
-                adapted,
-                configs.apply(context.self()),
-                voters -> quorum(kind, bug, context.self(), voters),
-                bug);
+        return new WitnessedCore(
+                adapted, configs.apply(context.self()), voters -> quorum(kind, voters));
     }
 
-    private static String quorum(Kind kind, PaxosBug bug, NodeId self, List<NodeId> voters) {
+    private static String quorum(Kind kind, List<NodeId> voters) {
         int count = voters.size();
-        if (bug == PaxosBug.QUORUMS_DIFFER && count > 3) {
-            int first = (self.value() - 1) / 2 * 2 % (count - 2);
-            return weighted(voters.subList(first, first + 3), 1);
-        }
+
         if (kind == Kind.GRID && count >= 4 && count % 2 == 0) {
             return "grid:2x" + count / 2;
         }
@@ -209,7 +153,7 @@ final class PaxosSimulation {
         };
     }
 
-    private static String weighted(List<NodeId> voters, int weightOfFirst) {
+    static String weighted(List<NodeId> voters, int weightOfFirst) {
         StringBuilder weights = new StringBuilder("weighted:");
         weights.append(voters.get(0)).append('=').append(weightOfFirst);
         voters.subList(1, voters.size()).forEach(id -> weights.append(",").append(id).append("=1"));

@@ -2,11 +2,10 @@ package io.quorate.paxos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.paxos.PaxosSearch.Scope;
+import io.quorate.paxos.PaxosScopes.Scope;
 import io.quorate.paxos.core.PaxosBug;
 import io.quorate.paxos.core.PaxosInvariant;
 import io.quorate.paxos.core.PaxosMessage;
-import io.quorate.paxos.core.SearchedPaxos;
 import io.quorate.testkit.search.Search;
 import io.quorate.testkit.search.SearchReport;
 import java.util.ArrayList;
@@ -51,7 +50,7 @@ class PaxosSearchTest {
     @ParameterizedTest
     @CsvSource({"FAULTS, 1_000_000", "LONG, 250_000", "FORK, 400_000"})
     void everyScheduleWithinTheBoundsKeepsEveryRule(Scope scope, String statesMin) {
-        SearchReport report = PaxosSearch.of(scope, PaxosBug.NONE).run();
+        SearchReport report = PaxosScopes.of(scope, PaxosBug.NONE).run();
         System.out.println(report);
         assertThat(report.story()).isEmpty();
         assertThat(report.exhausted()).isTrue();
@@ -61,20 +60,16 @@ class PaxosSearchTest {
 
     @Test
     void schedulesKeepTheRulesOfTheSimulator() {
-        Search<PaxosMessage, ?> search = PaxosSearch.of(Scope.ELECTIONS, PaxosBug.NONE);
+        Search<PaxosMessage, ?> search = PaxosScopes.of(Scope.ELECTIONS, PaxosBug.NONE);
         assertThat(search.run().story()).isEmpty();
-        int replayed =
-                search.replay(
-                        5,
-                        context -> SearchedPaxos.tampered(context, PaxosBug.NONE),
-                        PaxosInvariant::new);
+        int replayed = search.replay(5, PaxosScopes.tampered(PaxosBug.NONE), PaxosInvariant::new);
         assertThat(replayed).isGreaterThan(500);
     }
 
     @Test
     void theSameSearchFindsTheSame() {
-        SearchReport first = PaxosSearch.of(Scope.ELECTIONS, PaxosBug.NONE).run();
-        SearchReport second = PaxosSearch.of(Scope.ELECTIONS, PaxosBug.NONE).run();
+        SearchReport first = PaxosScopes.of(Scope.ELECTIONS, PaxosBug.NONE).run();
+        SearchReport second = PaxosScopes.of(Scope.ELECTIONS, PaxosBug.NONE).run();
         assertThat(second.states()).isEqualTo(first.states());
         assertThat(second.transitions()).isEqualTo(first.transitions());
         assertThat(second.nodeStates()).isEqualTo(first.nodeStates());
@@ -86,7 +81,7 @@ class PaxosSearchTest {
         int planted = 0;
         for (Map.Entry<Scope, List<PaxosBug>> entry : FINDS.entrySet()) {
             for (PaxosBug bug : entry.getValue()) {
-                List<String> story = PaxosSearch.of(entry.getKey(), bug).run().story();
+                List<String> story = PaxosScopes.of(entry.getKey(), bug).run().story();
                 planted++;
                 if (story.isEmpty()) {
                     missed.add(bug);

@@ -69,20 +69,20 @@ class PaxosSimulationTest {
 
     @Test
     void readsUnderLeasesAreRightWhenLeadersAreCutOffAndClocksGoWrong() {
-        SimStats stats = PaxosSimulation.deposed(PaxosBug.NONE).check(1, WORLDS / 3);
+        SimStats stats = PaxosScenarios.deposed(PaxosBug.NONE).check(1, WORLDS / 3);
         System.out.println("leases: " + stats);
         assertThat(stats.get(Metric.READS_SERVED)).isPositive();
     }
 
     @Test
     void aLoneVoterLeadsInItsFirstBallotHoweverSlowItsDiskIs() {
-        SimStats stats = PaxosSimulation.aloneOnASlowDisk().check(1, WORLDS / 10);
+        SimStats stats = PaxosScenarios.aloneOnASlowDisk().check(1, WORLDS / 10);
         assertThat(stats.get(Metric.OPS_DECIDED)).isPositive();
     }
 
     @Test
     void v31ANodeWhoseDiskWasReplacedNeverVotesAgain() {
-        SimStats stats = PaxosSimulation.amnesia(PaxosBug.NONE).check(1, WORLDS / 2);
+        SimStats stats = PaxosScenarios.amnesia(PaxosBug.NONE).check(1, WORLDS / 2);
         System.out.println("amnesia: " + stats);
         assertThat(stats.get(Metric.DISKS_WIPED)).isPositive();
         assertThat(stats.get(Metric.OLD_IMAGES_RESTORED)).isPositive();
@@ -107,11 +107,11 @@ class PaxosSimulationTest {
 
     private static Simulation<PaxosMessage> world(long seed, PaxosBug bug) {
         if (bug == PaxosBug.AMNESIA_UNSEEN) {
-            return PaxosSimulation.amnesia(bug);
+            return PaxosScenarios.amnesia(bug);
         }
         return bug.isAboutLeases()
-                ? PaxosSimulation.deposed(bug)
-                : PaxosSimulation.of(PaxosSimulation.operated(SimOptions.DEFAULT, seed), bug);
+                ? PaxosScenarios.deposed(bug)
+                : PaxosScenarios.of(PaxosSimulation.operated(SimOptions.DEFAULT, seed), bug);
     }
 
     private static boolean isFound(PaxosBug bug) {

@@ -120,10 +120,10 @@ final class MutantLoader extends ClassLoader {
     }
 
     /** Runs worlds until one breaks a rule. */
-    Optional<String> firstFailure(RaftSimulation.Mix mix, int worlds)
+    Optional<String> firstFailure(RaftScenarios.Mix mix, int worlds)
             throws ReflectiveOperationException {
         Object found =
-                loadClass(RaftSimulation.class.getName())
+                loadClass(RaftScenarios.class.getName())
                         .getMethod("firstFailure", String.class, int.class)
                         .invoke(null, mix.name(), worlds);
         return ((Optional<?>) found).map(String.class::cast);

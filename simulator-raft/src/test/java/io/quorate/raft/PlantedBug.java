@@ -1,6 +1,6 @@
 package io.quorate.raft;
 
-import io.quorate.raft.RaftSimulation.Mix;
+import io.quorate.raft.RaftScenarios.Mix;
 
 /**
  * A mistake that others have made, as a change of the sources of the core.

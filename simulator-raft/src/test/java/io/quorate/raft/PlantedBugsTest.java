@@ -23,9 +23,9 @@ class PlantedBugsTest {
 
     @Test
     void theCoreAsItIsKeepsEveryRuleInTheSameWorlds() {
-        for (RaftSimulation.Mix mix : RaftSimulation.Mix.values()) {
+        for (RaftScenarios.Mix mix : RaftScenarios.Mix.values()) {
             for (long seed = 1; seed <= HONEST_WORLDS; seed++) {
-                RaftSimulation.of(seed, mix).check(seed, 1);
+                RaftScenarios.of(seed, mix).check(seed, 1);
             }
         }
     }
@@ -54,6 +54,6 @@ class PlantedBugsTest {
 
     /** A mix is for mistakes that need many worlds. */
     private static int worlds(PlantedBug bug) {
-        return bug.mix() == RaftSimulation.Mix.USUAL ? WORLDS : 8 * WORLDS;
+        return bug.mix() == RaftScenarios.Mix.USUAL ? WORLDS : 8 * WORLDS;
     }
 }

@@ -2,7 +2,7 @@ package io.quorate.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.raft.RaftSearch.Scope;
+import io.quorate.raft.RaftScopes.Scope;
 import io.quorate.raft.core.RaftInvariant;
 import io.quorate.raft.core.RaftMessage;
 import io.quorate.raft.core.SearchedRaft;
@@ -62,7 +62,7 @@ class RaftSearchTest {
     @ParameterizedTest
     @CsvSource({"FAULTS, 1_000_000", "LONG, 400_000", "FIGURE_8, 200_000"})
     void everyScheduleWithinTheBoundsKeepsEveryRule(Scope scope, String statesMin) {
-        SearchReport report = RaftSearch.of(scope).run();
+        SearchReport report = RaftScopes.of(scope).run();
         System.out.println(report);
         assertThat(report.story()).isEmpty();
         assertThat(report.exhausted()).isTrue();
@@ -73,7 +73,7 @@ class RaftSearchTest {
 
     @Test
     void schedulesKeepTheRulesOfTheSimulator() {
-        Search<RaftMessage, ?> search = RaftSearch.of(Scope.ELECTIONS);
+        Search<RaftMessage, ?> search = RaftScopes.of(Scope.ELECTIONS);
         assertThat(search.run().story()).isEmpty();
         int replayed = search.replay(7, SearchedRaft::core, RaftInvariant::new);
         assertThat(replayed).isGreaterThan(1_000);
@@ -81,8 +81,8 @@ class RaftSearchTest {
 
     @Test
     void theSameSearchFindsTheSame() {
-        SearchReport first = RaftSearch.of(Scope.VOTES).run();
-        SearchReport second = RaftSearch.of(Scope.VOTES).run();
+        SearchReport first = RaftScopes.of(Scope.VOTES).run();
+        SearchReport second = RaftScopes.of(Scope.VOTES).run();
         assertThat(second.states()).isEqualTo(first.states());
         assertThat(second.transitions()).isEqualTo(first.transitions());
         assertThat(second.nodeStates()).isEqualTo(first.nodeStates());
@@ -93,7 +93,7 @@ class RaftSearchTest {
         List<String> missed = new ArrayList<>();
         int planted = 0;
         for (Map.Entry<Scope, List<String>> entry : FINDS.entrySet()) {
-            assertThat(RaftSearch.of(entry.getKey()).run().story()).isEmpty();
+            assertThat(RaftScopes.of(entry.getKey()).run().story()).isEmpty();
             for (String name : entry.getValue()) {
                 List<String> story = searched(name, entry.getKey());
                 planted++;
@@ -116,7 +116,7 @@ class RaftSearchTest {
                 Path classes = Files.createTempDirectory(directory, "bug");
                 Object story =
                         MutantLoader.with(bug, classes)
-                                .loadClass(RaftSearch.class.getName())
+                                .loadClass(RaftScopes.class.getName())
                                 .getMethod("firstFailure", String.class)
                                 .invoke(null, scope.name());
                 return ((List<?>) story).stream().map(String::valueOf).toList();

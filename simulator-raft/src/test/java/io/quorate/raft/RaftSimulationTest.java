@@ -22,7 +22,7 @@ class RaftSimulationTest {
 
     @Test
     void everyRuleIsKeptInEveryWorld() {
-        SimStats stats = RaftSimulation.check(1, WORLDS);
+        SimStats stats = RaftScenarios.check(1, WORLDS);
         System.out.println(stats);
         List<Metric> zero = new ArrayList<>();
         for (Metric metric : Metric.values()) {
@@ -46,13 +46,13 @@ class RaftSimulationTest {
 
     @Test
     void aLoneVoterLeadsInItsFirstTermHoweverSlowItsDiskIs() {
-        SimStats stats = RaftSimulation.aloneOnASlowDisk().check(1, WORLDS / 10);
+        SimStats stats = RaftScenarios.aloneOnASlowDisk().check(1, WORLDS / 10);
         assertThat(stats.get(Metric.OPS_DECIDED)).isPositive();
     }
 
     @Test
     void aNodeWhoseDiskWasReplacedNeverVotesAgain() {
-        SimStats stats = RaftSimulation.amnesia(false).check(1, WORLDS / 2);
+        SimStats stats = RaftScenarios.amnesia(false).check(1, WORLDS / 2);
         assertThat(stats.get(Metric.DISKS_WIPED)).isPositive();
         assertThat(stats.get(Metric.OLD_IMAGES_RESTORED)).isPositive();
         assertThat(stats.get(Metric.AMNESIA_FOUND)).isPositive();
@@ -60,7 +60,7 @@ class RaftSimulationTest {
 
     @Test
     void aNodeWhoseDiskWasReplacedAndThatNobodyKnowsAgainIsFound() {
-        Simulation<RaftMessage> disguised = RaftSimulation.amnesia(true);
+        Simulation<RaftMessage> disguised = RaftScenarios.amnesia(true);
         assertThat(LongStream.rangeClosed(1, WORLDS_FOR_A_BUG).boxed())
                 .as("worlds in which amnesia does harm")
                 .anyMatch(seed -> disguised.run(seed).failure().isPresent());

@@ -36,7 +36,7 @@ public final class PaxosInvariant implements ClusterInvariant<PaxosMessage> {
         /** The newest ballot whose promise is counted. */
         private long counted = Ballot.NONE;
 
-        private @Nullable TamperedCore life;
+        private @Nullable WitnessedCore life;
         private @Nullable Leadership leadership;
         private long governing = -1;
     }
@@ -54,20 +54,20 @@ public final class PaxosInvariant implements ClusterInvariant<PaxosMessage> {
     @Override
     public void check(NodeId stepped, ClusterView<PaxosMessage> cluster) {
         mayRot = cluster.nodes() > 2 ? NodeId.of(cluster.nodes()) : NodeId.of(NodeId.MAX);
-        cluster.core(stepped).ifPresent(core -> check(stepped, (TamperedCore) core));
+        cluster.core(stepped).ifPresent(core -> check(stepped, (WitnessedCore) core));
     }
 
-    private void check(NodeId node, TamperedCore tampered) {
-        PaxosCore core = tampered.core();
-        Witness witness = tampered.witness();
+    private void check(NodeId node, WitnessedCore witnessed) {
+        PaxosCore core = witnessed.core();
+        Witness witness = witnessed.witness();
         see(core.configurations().current());
         core.leadership().ifPresent(leading -> see(leading.configuration()));
         witness.takeWritten().forEach(item -> story(item.slot()).written(item, node));
         witness.takeDurable().forEach(item -> durable(item, node, core));
         Seen seen = nodes.computeIfAbsent(node, any -> new Seen());
         checkPromises(node, core, witness, seen);
-        long from = seen.life != tampered ? 0 : core.learner().decided() - 2;
-        seen.life = tampered;
+        long from = seen.life != witnessed ? 0 : core.learner().decided() - 2;
+        seen.life = witnessed;
         for (Slot slot : core.acceptor().slots().from(from)) {
             check(slot, core);
         }

@@ -7,6 +7,8 @@ import io.quorate.paxos.core.PaxosMessage.Probe;
 import io.quorate.paxos.core.PaxosMessage.ProbeReply;
 import io.quorate.paxos.core.PaxosMessage.Promise;
 import io.quorate.paxos.core.PaxosMessage.Range;
+import io.quorate.runtime.CoreFactory;
+import io.quorate.runtime.CoreFactory.CoreContext;
 import io.quorate.runtime.Input;
 import io.quorate.runtime.MessageCodec;
 import io.quorate.runtime.ProtocolCore;
@@ -23,7 +25,8 @@ import java.util.List;
  */
 public final class SearchedPaxos implements SearchedProtocol<PaxosMessage, PaxosView> {
 
-    private static final PaxosConfig CONFIG =
+    /** The settings that the searched cores must have. */
+    public static final PaxosConfig CONFIG =
             new PaxosConfig(
                     1,
                     30,
@@ -52,22 +55,17 @@ public final class SearchedPaxos implements SearchedProtocol<PaxosMessage, Paxos
     /** How often a value is on a disk in the same ballot. */
     private record Proposal(long slot, long ballot, long digest) {}
 
-    private final PaxosBug bug;
+    private final CoreFactory<PaxosMessage> cores;
     private final MessageCodec<PaxosMessage> codec;
 
-    public SearchedPaxos(PaxosBug bug, MessageCodec<PaxosMessage> codec) {
-        this.bug = bug;
+    public SearchedPaxos(CoreFactory<PaxosMessage> cores, MessageCodec<PaxosMessage> codec) {
+        this.cores = cores;
         this.codec = codec;
-    }
-
-    /** The core with a mistake around it. */
-    public static ProtocolCore<PaxosMessage> tampered(CoreContext context, PaxosBug bug) {
-        return new TamperedCore(context, CONFIG, voters -> CONFIG.quorum(), bug);
     }
 
     @Override
     public ProtocolCore<PaxosMessage> create(CoreContext context) {
-        return bug == PaxosBug.NONE ? new PaxosCore(context, CONFIG) : tampered(context, bug);
+        return cores.create(context);
     }
 
     @Override
@@ -75,13 +73,13 @@ public final class SearchedPaxos implements SearchedProtocol<PaxosMessage, Paxos
         return codec;
     }
 
-    private static PaxosCore honest(ProtocolCore<PaxosMessage> core) {
-        return core instanceof TamperedCore tampered ? tampered.core() : (PaxosCore) core;
+    private static PaxosCore unwrapped(ProtocolCore<PaxosMessage> core) {
+        return core instanceof WitnessedCore witnessed ? witnessed.core() : (PaxosCore) core;
     }
 
     @Override
     public PaxosView view(ProtocolCore<PaxosMessage> core) {
-        return PaxosView.of(honest(core));
+        return PaxosView.of(unwrapped(core));
     }
 
     @Override

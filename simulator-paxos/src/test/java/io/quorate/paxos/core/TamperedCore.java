@@ -1,14 +1,11 @@
 package io.quorate.paxos.core;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeId;
 import io.quorate.api.ReadMode;
-import io.quorate.api.SnapshotInfo;
 import io.quorate.paxos.core.PaxosMessage.Accept;
 import io.quorate.paxos.core.PaxosMessage.Accepted;
 import io.quorate.paxos.core.PaxosMessage.Fetch;
-import io.quorate.paxos.core.PaxosMessage.LeadNow;
 import io.quorate.paxos.core.PaxosMessage.Learn;
 import io.quorate.paxos.core.PaxosMessage.Learned;
 import io.quorate.paxos.core.PaxosMessage.Nack;
@@ -21,29 +18,18 @@ import io.quorate.paxos.core.PaxosMessage.Report;
 import io.quorate.paxos.core.PaxosMessage.Values;
 import io.quorate.paxos.core.PaxosMessage.Wanted;
 import io.quorate.runtime.CoreFactory.CoreContext;
-import io.quorate.runtime.CoreStatus;
 import io.quorate.runtime.Effects;
-import io.quorate.runtime.ProtocolCore;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An honest core with a mistake around it, for clients that also read from quorums, and an operator
- * who hands leadership over now and then. In half of its lives the node is restless at first: it
- * campaigns when it need not.
- */
-public final class TamperedCore implements ProtocolCore<PaxosMessage> {
+/** A correct core with a planted bug in its inputs or effects. */
+public final class TamperedCore extends WitnessedCore {
 
     private static final long MIRROR = 1L << 62;
-    private static final double QUORUM_READS = 0.5;
-    private static final double TRANSFERS = 0.004;
-    private static final double CAMPAIGNS = 0.03;
-    private static final int RESTLESS_TICKS = 300;
     private static final int LEASES = 8;
 
     /** Mistakes in what is written. */
@@ -56,44 +42,34 @@ public final class TamperedCore implements ProtocolCore<PaxosMessage> {
     private final PaxosCore core;
     private final PaxosBug bug;
     private final NodeId self;
-    private final SplittableRandom random;
+
     private final Configurations initial;
     private final Set<Long> replayed = new HashSet<>();
-    private final Witness witness = new Witness();
+
     private @Nullable Accept lastAccept;
     private long appendedLsn;
-    private long requests = 1L << 40;
-    private int restlessTicks;
+
     private long leaseTick = -1;
 
     public TamperedCore(
             CoreContext context, PaxosConfig config, Configuration.QuorumRule rule, PaxosBug bug) {
-        this.core = new PaxosCore(context, config, rule);
+        super(
+                context,
+                config,
+                rule,
+                config.leasePercent() == 0 || bug == PaxosBug.PROMISE_DURING_LEASE);
+        this.core = core();
         this.initial = new Configurations(core.configurations().current());
         this.bug = bug;
         this.self = context.self();
-        this.random = new SplittableRandom(context.seed() + 1);
-        // A leader with a lease ends it before it asks a node to lead; a restless node does not
-        // wait for that.
-        boolean mayBeRestless = config.leasePercent() == 0 || bug == PaxosBug.PROMISE_DURING_LEASE;
-        this.restlessTicks = random.nextBoolean() && mayBeRestless ? RESTLESS_TICKS : 0;
-    }
-
-    PaxosCore core() {
-        return core;
     }
 
     PaxosBug bug() {
         return bug;
     }
 
-    Witness witness() {
-        return witness;
-    }
-
-    void appended(Bytes record, long lsn) {
+    void appended(long lsn) {
         appendedLsn = lsn;
-        witness.appended(Records.items(record), lsn);
     }
 
     /** A read is released under this lease. Gives for how long. */
@@ -107,13 +83,15 @@ public final class TamperedCore implements ProtocolCore<PaxosMessage> {
         return bug == PaxosBug.LEASE_TOO_LONG || bug == PaxosBug.LEASE_NOT_RELEASED;
     }
 
-    private TamperedEffects around(Effects<PaxosMessage> effects) {
-        return new TamperedEffects(this, effects);
+    @Override
+    Effects<PaxosMessage> around(Effects<PaxosMessage> effects) {
+        return super.around(new TamperedEffects(this, effects));
     }
 
     // ---- what leaves ----
 
-    boolean isEarly(PaxosMessage message) {
+    @Override
+    boolean isSentEarly(PaxosMessage message) {
         return (bug == PaxosBug.PROMISE_BEFORE_DURABLE && message instanceof Promise)
                 || (bug == PaxosBug.ACCEPTANCE_BEFORE_DURABLE && message instanceof Accepted)
                 || (bug == PaxosBug.BALLOT_REUSED && message instanceof PaxosMessage.Prepare);
@@ -273,7 +251,7 @@ public final class TamperedCore implements ProtocolCore<PaxosMessage> {
 
     @Override
     public void onReceived(NodeId from, PaxosMessage message, Effects<PaxosMessage> effects) {
-        TamperedEffects tampered = around(effects);
+        Effects<PaxosMessage> tampered = around(effects);
         if (bug == PaxosBug.LEARNS_UNCHOSEN && message instanceof Learn learn) {
             sendAccepted(from, learn, tampered);
         }
@@ -300,7 +278,7 @@ public final class TamperedCore implements ProtocolCore<PaxosMessage> {
         }
     }
 
-    private void after(TamperedEffects effects) {
+    private void after(Effects<PaxosMessage> effects) {
         if (bug == PaxosBug.CHOSEN_AT_ONCE && core.leadership().isPresent()) {
             mark(core.leadership().get().floor() + 1, Long.MAX_VALUE);
         }
@@ -312,7 +290,7 @@ public final class TamperedCore implements ProtocolCore<PaxosMessage> {
         }
     }
 
-    private void hurry(Leadership leading, TamperedEffects effects) {
+    private void hurry(Leadership leading, Effects<PaxosMessage> effects) {
         Configuration next = leading.proposedNext().orElse(null);
         if (next == null) {
             return;
@@ -344,7 +322,7 @@ public final class TamperedCore implements ProtocolCore<PaxosMessage> {
 
     @Override
     public void onReadRequested(long id, ReadMode mode, Effects<PaxosMessage> effects) {
-        TamperedEffects tampered = around(effects);
+        Effects<PaxosMessage> tampered = around(effects);
         boolean leads = core.leadership().isPresent();
         if (keepsLeases() && leaseTick >= 0 && mode instanceof ReadMode.Lease && !leads) {
             long nanos = core.leasePromise().leaseNanos();
@@ -358,20 +336,13 @@ public final class TamperedCore implements ProtocolCore<PaxosMessage> {
         } else if (bug == PaxosBug.QUORUM_READ_OF_ONE) {
             long newest = core.acceptor().slots().newest();
             tampered.releaseRead(id, Math.max(newest, core.learner().decided()));
-        } else if (!(mode instanceof ReadMode.Lease) && random.nextDouble() < QUORUM_READS) {
-            core.onReadRequested(id, ReadMode.QUORUM, tampered);
         } else {
-            core.onReadRequested(id, mode, tampered);
+            super.onReadRequested(id, mode, effects);
         }
         after(tampered);
     }
 
-    // ---- as it is ----
-
-    @Override
-    public void restore(SnapshotInfo snapshot) {
-        core.restore(snapshot);
-    }
+    // ---- other inputs ----
 
     @Override
     public void replay(long lsn, Bytes record) {
@@ -384,99 +355,15 @@ public final class TamperedCore implements ProtocolCore<PaxosMessage> {
     }
 
     @Override
-    public void start(long applied, Effects<PaxosMessage> effects) {
-        core.start(applied, around(effects));
-    }
-
-    @Override
     public void onTick(Effects<PaxosMessage> effects) {
-        TamperedEffects tampered = around(effects);
-        if (core.leadership().isPresent() && random.nextDouble() < TRANSFERS) {
-            List<NodeId> voters = core.status().membership().voters();
-            NodeId target = voters.get(random.nextInt(voters.size()));
-            core.onTransferRequested(requests++, target, tampered);
-        }
-        core.onTick(tampered);
-        if (restlessTicks-- > 0 && random.nextDouble() < CAMPAIGNS) {
-            LeadNow transfer = new LeadNow(core.acceptor().promised(), false);
-            core.status().leader().ifPresent(id -> core.onReceived(id, transfer, tampered));
-        }
-        after(tampered);
-    }
-
-    @Override
-    public void onProposed(long id, Bytes command, Effects<PaxosMessage> effects) {
-        core.onProposed(id, command, around(effects));
-    }
-
-    @Override
-    public void onDurable(long lsn, Effects<PaxosMessage> effects) {
-        witness.durable(lsn);
-        core.onDurable(lsn, around(effects));
-    }
-
-    @Override
-    public void onApplied(long position, Effects<PaxosMessage> effects) {
-        core.onApplied(position, around(effects));
-    }
-
-    @Override
-    public void onLoaded(long firstLsn, List<Bytes> records, Effects<PaxosMessage> effects) {
-        core.onLoaded(firstLsn, records, around(effects));
-    }
-
-    @Override
-    public void onSnapshotTaken(SnapshotInfo snapshot, Effects<PaxosMessage> effects) {
-        core.onSnapshotTaken(snapshot, around(effects));
-    }
-
-    @Override
-    public void onSnapshotOffered(
-            NodeId from,
-            PaxosMessage message,
-            SnapshotInfo snapshot,
-            Effects<PaxosMessage> effects) {
-        core.onSnapshotOffered(from, message, snapshot, around(effects));
-    }
-
-    @Override
-    public void onSnapshotInstalled(
-            NodeId from, SnapshotInfo snapshot, Effects<PaxosMessage> effects) {
-        core.onSnapshotInstalled(from, snapshot, around(effects));
-    }
-
-    @Override
-    public void onSnapshotSent(
-            NodeId to, SnapshotInfo snapshot, boolean complete, Effects<PaxosMessage> effects) {
-        core.onSnapshotSent(to, snapshot, complete, around(effects));
-    }
-
-    @Override
-    public void onMembershipRequested(
-            long id, MembershipChange change, Effects<PaxosMessage> effects) {
-        core.onMembershipRequested(id, change, around(effects));
-    }
-
-    @Override
-    public void onTransferRequested(long id, NodeId target, Effects<PaxosMessage> effects) {
-        core.onTransferRequested(id, target, around(effects));
+        super.onTick(effects);
+        after(around(effects));
     }
 
     @Override
     public void batchEnded(Effects<PaxosMessage> effects) {
-        TamperedEffects tampered = around(effects);
-        core.batchEnded(tampered);
-        after(tampered);
-    }
-
-    @Override
-    public long quietTicks() {
-        return core.quietTicks();
-    }
-
-    @Override
-    public void checkInvariants() {
-        core.checkInvariants();
+        super.batchEnded(effects);
+        after(around(effects));
     }
 
     @Override
@@ -484,15 +371,5 @@ public final class TamperedCore implements ProtocolCore<PaxosMessage> {
         return bug == PaxosBug.MEMBERS_NOT_IN_SNAPSHOT
                 ? initial.header(position)
                 : core.snapshotHeader(position);
-    }
-
-    @Override
-    public CoreStatus status() {
-        return core.status();
-    }
-
-    @Override
-    public String explain() {
-        return core.explain();
     }
 }
