@@ -146,7 +146,7 @@ final class SimCommand implements Callable<Integer> {
         SearchReport report = Search.of(searched.protocol(), bounds).run(this::tellLevel);
         PrintWriter out = spec.commandLine().getOut();
         if (json) {
-            out.println(SearchJson.of(engine, report));
+            out.println(SimJson.of(engine, report));
         } else {
             report.schedule().forEach(out::println);
             out.println(engine + ": " + report);

@@ -1,53 +1,70 @@
 package io.quorate.simulation;
 
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+import io.quorate.testkit.search.SearchBounds;
+import io.quorate.testkit.search.SearchReport;
 import io.quorate.testkit.sim.Metric;
 import io.quorate.testkit.sim.SimStats;
-import java.util.Locale;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import org.jspecify.annotations.Nullable;
 
-/** The numbers of a run as one JSON object. */
+/** The output of {@code quorate sim --json}: one object for a simulation or a search. */
 final class SimJson {
 
     private SimJson() {}
 
-    static String of(
+    static JsonObject of(
             String engine, SimStats stats, long seed, @Nullable String failure, String replay) {
-        StringBuilder json = new StringBuilder("{\"engine\":").append(quoted(engine));
-        json.append(",\"seeds\":").append(stats.seeds());
-        number(json, "virtual_hours", stats.virtualNanos() / 3.6e12);
-        number(json, "real_seconds", stats.realNanos() / 1e9);
-        number(json, "cpu_seconds", stats.cpuNanos() / 1e9);
-        number(json, "virtual_hours_per_minute", stats.virtualHoursPerMinute());
-        number(json, "events_per_second", stats.eventsPerSecond());
+        JsonObject json = new JsonObject();
+        json.addProperty("engine", engine);
+        json.addProperty("seeds", stats.seeds());
+        json.addProperty("virtual_hours", rounded(stats.virtualNanos() / 3.6e12));
+        json.addProperty("real_seconds", rounded(stats.realNanos() / 1e9));
+        json.addProperty("cpu_seconds", rounded(stats.cpuNanos() / 1e9));
+        json.addProperty("virtual_hours_per_minute", rounded(stats.virtualHoursPerMinute()));
+        json.addProperty("events_per_second", rounded(stats.eventsPerSecond()));
         for (Metric metric : Metric.values()) {
-            String name = metric.label().replace(' ', '_');
-            json.append(',').append(quoted(name)).append(':').append(stats.get(metric));
+            json.addProperty(metric.label().replace(' ', '_'), stats.get(metric));
         }
         if (failure != null) {
-            json.append(",\"failed_seed\":").append(seed);
-            json.append(",\"failure\":").append(quoted(failure));
-            json.append(",\"replay\":").append(quoted(replay));
+            json.addProperty("failed_seed", seed);
+            json.addProperty("failure", failure);
+            json.addProperty("replay", replay);
         }
-        return json.append('}').toString();
+        return json;
     }
 
-    private static void number(StringBuilder json, String name, double value) {
-        json.append(',').append(quoted(name)).append(':');
-        json.append(String.format(Locale.ROOT, "%.3f", value));
+    static JsonObject of(String engine, SearchReport report) {
+        SearchBounds bounds = report.bounds();
+        JsonObject json = new JsonObject();
+        json.addProperty("engine", engine);
+        json.addProperty("nodes", bounds.nodes());
+        json.addProperty("steps_max", bounds.steps());
+        json.addProperty("elections_max", bounds.elections());
+        json.addProperty("pulses_max", bounds.pulses());
+        json.addProperty("proposals_max", bounds.proposals());
+        json.addProperty("crashes_max", bounds.crashes());
+        json.addProperty("repeats_max", bounds.repeats());
+        json.addProperty("slow_syncs_max", bounds.slowSyncs());
+        json.addProperty("states", report.states());
+        json.addProperty("transitions", report.transitions());
+        json.addProperty("node_states", report.nodeStates());
+        json.addProperty("core_runs", report.coreSteps());
+        json.addProperty("depth", report.depth());
+        json.addProperty("exhausted", report.exhausted());
+        json.addProperty("endless", report.endless());
+        json.addProperty("real_seconds", rounded(report.nanos() / 1e9));
+        json.addProperty("states_per_second", rounded(report.statesPerSecond()));
+        report.broken().ifPresent(rule -> json.addProperty("failure", rule));
+        JsonArray schedule = new JsonArray();
+        report.schedule().forEach(schedule::add);
+        json.add("schedule", schedule);
+        return json;
     }
 
-    static String quoted(String text) {
-        StringBuilder quoted = new StringBuilder("\"");
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            if (c == '"' || c == '\\') {
-                quoted.append('\\').append(c);
-            } else if (c < ' ') {
-                quoted.append(String.format(Locale.ROOT, "\\u%04x", (int) c));
-            } else {
-                quoted.append(c);
-            }
-        }
-        return quoted.append('"').toString();
+    private static BigDecimal rounded(double value) {
+        return BigDecimal.valueOf(value).setScale(3, RoundingMode.HALF_UP);
     }
 }
