@@ -39,7 +39,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- The Surefire that Maven 3.8 takes by itself runs none of these tests, and says nothing. -->
+        <!-- Maven 3.8's default Surefire silently skips JUnit 5 tests. -->
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
       </plugin>

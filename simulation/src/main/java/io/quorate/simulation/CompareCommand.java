@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Runs the same courses with every engine, in virtual time. */
+/** {@code quorate compare}: runs the same scenarios with every engine, in virtual time. */
 @Command(
         name = "compare",
         description = "Compares engines in virtual time: the same groups, networks and disks.",
@@ -36,7 +36,7 @@ final class CompareCommand implements Callable<Integer> {
     private static final int TIMES_MAX = 10_000;
     private static final List<String> QUORUMS = List.of("majority", "simple:4,2");
 
-    /** The comparisons, by name. */
+    /** The scenarios, by name. */
     static final Map<String, Course> COURSES = courses();
 
     @Option(
@@ -136,7 +136,7 @@ final class CompareCommand implements Callable<Integer> {
 
     private void run(String name, Course course, PrintWriter out) {
         Table table = new Table(name, "p50", "p99", "pause", "worst", "done", "bytes", "msgs");
-        List<String> notes = new ArrayList<>();
+        List<String> footnotes = new ArrayList<>();
         for (Contender<?> contender : contenders(course)) {
             Finish finish = Race.run(course, contender, times);
             table.row(
@@ -149,7 +149,7 @@ final class CompareCommand implements Callable<Integer> {
                     Math.round(finish.bytesPerCommand()),
                     tenths(finish.messagesPerCommand()));
             if (finish.replacements() > 0) {
-                notes.add(
+                footnotes.add(
                         String.format(
                                 Locale.ROOT,
                                 "%s: all voters replaced within %.0f ms, at worst %.0f",
@@ -159,7 +159,7 @@ final class CompareCommand implements Callable<Integer> {
             }
         }
         table.print(out);
-        notes.forEach(out::println);
+        footnotes.forEach(out::println);
         out.println();
         out.flush();
     }

@@ -4,7 +4,7 @@ import io.quorate.testkit.search.SearchBounds;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The bounds of {@code quorate sim --exhaustive}, as far as they are given. */
+/** The options of {@code quorate sim --exhaustive}. A bound that is not given is null. */
 final class SearchOptions {
 
     @Option(
@@ -59,17 +59,17 @@ final class SearchOptions {
             names = "--states",
             paramLabel = "N",
             description =
-                    "The search gives up after this many states, of about 100 bytes of"
+                    "The search stops after this many states, of about 100 bytes of"
                             + " memory each.")
     private @Nullable Integer states;
 
-    /** Whether there is anything to search; the other options are refused without it. */
+    /** Whether {@code --exhaustive} was given. The other options of this group require it. */
     boolean isExhaustive() {
         return exhaustive;
     }
 
     /**
-     * These bounds, and {@code usual} ones where none are given.
+     * The given bounds, completed by those of {@code usual}.
      *
      * @throws IllegalArgumentException if one is out of range
      */

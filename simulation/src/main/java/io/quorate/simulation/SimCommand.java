@@ -24,7 +24,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Runs an engine in simulated worlds, one after the other, until one breaks a rule. */
+/**
+ * {@code quorate sim}: runs an engine in one simulated world after the other, or in the exhaustive
+ * search, until a rule is broken.
+ */
 @Command(
         name = "sim",
         description = "Runs an engine in simulated worlds where everything that can go wrong does.",
@@ -102,7 +105,7 @@ final class SimCommand implements Callable<Integer> {
     @Option(
             names = "--minutes",
             paramLabel = "M",
-            description = "Begins no further world after M minutes.")
+            description = "Starts no new world after M minutes.")
     private @Nullable Integer minutes;
 
     @Option(names = "--json", description = "Prints one JSON object.")
@@ -143,7 +146,7 @@ final class SimCommand implements Callable<Integer> {
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
         }
-        SearchReport report = Search.of(searched.protocol(), bounds).run(this::tellLevel);
+        SearchReport report = Search.of(searched.protocol(), bounds).run(this::printProgress);
         PrintWriter out = spec.commandLine().getOut();
         if (json) {
             out.println(SimJson.of(engine, report));
@@ -154,7 +157,7 @@ final class SimCommand implements Callable<Integer> {
         return report.broken().isEmpty() ? DONE : BROKEN;
     }
 
-    private void tellLevel(SearchReport report) {
+    private void printProgress(SearchReport report) {
         if (!json) {
             PrintWriter progress = spec.commandLine().getErr();
             progress.printf(

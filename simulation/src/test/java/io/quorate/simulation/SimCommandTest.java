@@ -76,7 +76,7 @@ class SimCommandTest {
         Ran ran = run("sim", "--engine", "canary", "--exhaustive");
         assertThat(ran.exit).isEqualTo(1);
         assertThat(ran.out)
-                .contains("  1  node 1 has heard of no leader for too long")
+                .contains("  1  node 1 has an election timeout")
                 .contains("after 1 steps a rule is broken: the canary sings");
     }
 

@@ -6,7 +6,7 @@ import io.quorate.testkit.search.SearchBounds;
 import io.quorate.testkit.search.SearchedEngine;
 import io.quorate.testkit.search.SearchedProtocol;
 
-/** Searches of Multi-Paxos. */
+/** Makes Multi-Paxos available to {@code quorate sim --exhaustive}. */
 public final class PaxosSearch implements SearchedEngine {
 
     static final SearchBounds FAULTS_BOUNDS =

@@ -22,26 +22,27 @@ import java.util.function.Function;
 /** Paxos nodes in simulated worlds, with small limits so that much happens in little time. */
 final class PaxosSimulation {
 
-    /** The kinds of quorums, if there are enough voters for them. */
+    /** The quorum system of a world. With too few voters for it, majorities are used. */
     enum Kind {
         MAJORITY,
-        /** Elections need more than decisions. */
+        /** Flexible Paxos: a large prepare quorum, and an accept quorum of two. */
         SIMPLE,
         /** An even number of voters, half of which decide. */
         EVEN,
-        /** Rows and columns; to begin with the last node only learns. */
+        /** A grid of two rows. With five or seven nodes, the last one starts as a learner. */
         GRID,
-        /** The first node counts for three. */
+        /** The first voter has the weight 3, and the others 1. */
         WEIGHTED
     }
 
     private static final int[] SIZES = {3, 5, 4, 3, 6, 7, 3, 5};
 
-    /** Of the first node, the second, and so on. */
+    /** The leader priority of each node, from node 1 on. */
     private static final int[] PRIORITIES = {60, 100, 30, 0, 80, 50, 1};
 
     /**
-     * The part of a promise that counts when one clock is 20 % too fast and another 20 % too slow.
+     * The share of a lease that is safe to use if one clock is 20 % too fast and another 20 % too
+     * slow.
      */
     static final int LEASE_PERCENT = 66;
 
@@ -70,7 +71,7 @@ final class PaxosSimulation {
         return operated ? Math.max(1, priority) : priority;
     }
 
-    /** The world that this seed makes, under any of the kinds of quorums. */
+    /** The simulation for a seed. Unless the request names the quorums, the seed selects them. */
     static Simulation<PaxosMessage> of(long seed, SimRequest request) {
         String quorum = request.quorum();
         Kind kind = Kind.values()[(int) Math.floorMod(seed, (long) Kind.values().length)];
@@ -88,7 +89,7 @@ final class PaxosSimulation {
                 .repairing(new PaxosLogFormat());
     }
 
-    /** The world that this seed makes, under this kind of quorums. */
+    /** The simulation for a seed, with this kind of quorums. */
     static Simulation<PaxosMessage> of(long seed, Kind kind) {
         int nodes = nodes(seed);
         SimOptions options = SimOptions.DEFAULT.withNodes(nodes, nodes);
@@ -110,7 +111,7 @@ final class PaxosSimulation {
         return seed % 2 == 0 ? options.withLeases() : options;
     }
 
-    /** An operator is at work in the worlds of some seeds. */
+    /** Adds an operator to the worlds of two seeds in three. */
     static SimOptions operated(SimOptions options, long seed) {
         return seed % 3 == 0 ? options : options.withOperator();
     }

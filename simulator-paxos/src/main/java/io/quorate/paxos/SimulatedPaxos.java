@@ -9,7 +9,10 @@ import io.quorate.testkit.sim.SimulatedEngine;
 import io.quorate.testkit.sim.Simulation;
 import java.util.Optional;
 
-/** The worlds of Paxos's own tests, for the command line. */
+/**
+ * Makes Multi-Paxos available to {@code quorate sim}, {@code quorate compare} and the tests of
+ * programs.
+ */
 public final class SimulatedPaxos implements SimulatedEngine {
 
     @Override

@@ -5,7 +5,7 @@ import io.quorate.testkit.search.SearchBounds;
 import io.quorate.testkit.search.SearchedEngine;
 import io.quorate.testkit.search.SearchedProtocol;
 
-/** Searches of Raft. */
+/** Makes Raft available to {@code quorate sim --exhaustive}. */
 public final class RaftSearch implements SearchedEngine {
 
     static final SearchBounds FAULTS_BOUNDS =

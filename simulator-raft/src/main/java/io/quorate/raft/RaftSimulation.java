@@ -13,7 +13,8 @@ import io.quorate.testkit.sim.Simulation;
 final class RaftSimulation {
 
     /**
-     * How much of a lease promise counts if one clock is 20 % too fast and another 20 % too slow.
+     * The share of a lease that is safe to use if one clock is 20 % too fast and another 20 % too
+     * slow.
      */
     static final int LEASE_PERCENT = 66;
 
@@ -26,26 +27,26 @@ final class RaftSimulation {
      */
     private static final RaftConfig PLAIN = config(false, 1, 60, 10);
 
-    /** Little is kept, so that many peers need a snapshot. */
-    private static final RaftConfig FORGETFUL = config(true, 400, 12, 1);
+    /** The log is compacted early, so followers often need a snapshot. */
+    private static final RaftConfig SHORT_LOG = config(true, 400, 12, 1);
 
     private static RaftConfig config(
-            boolean careful, int batchBytesMax, int snapshotEntries, int keptEntries) {
-        return config(2, 12, 24, careful, 4, batchBytesMax, snapshotEntries, keptEntries);
+            boolean preVote, int batchBytesMax, int snapshotEntries, int keptEntries) {
+        return config(2, 12, 24, preVote, 4, batchBytesMax, snapshotEntries, keptEntries);
     }
 
     static RaftConfig config(
             int heartbeat,
             int electionMin,
             int electionMax,
-            boolean careful,
+            boolean preVote,
             int inflightMessagesMax,
             int batchBytesMax,
             int snapshotEntries,
             int keptEntries) {
         return new RaftConfig(
                 new RaftConfig.Timing(heartbeat, electionMin, electionMax, 100),
-                new RaftConfig.Elections(careful, careful, 100, 0),
+                new RaftConfig.Elections(preVote, preVote, 100, 0),
                 new RaftConfig.Flow(batchBytesMax, inflightMessagesMax, 1_000, 8_000, 4_000),
                 new RaftConfig.Retention(1_500, snapshotEntries, keptEntries));
     }
@@ -57,13 +58,13 @@ final class RaftSimulation {
                 .withInvariant(RaftInvariant::new);
     }
 
-    /** The worlds that this seed makes, which differ in how the nodes are configured. */
+    /** The simulation for a seed. The seed also selects the configuration of the nodes. */
     static Simulation<RaftMessage> of(long seed) {
         return of(seed, SimRequest.ANY);
     }
 
     static Simulation<RaftMessage> of(long seed, SimRequest request) {
-        RaftConfig config = seed % 3 == 0 ? PLAIN : seed % 3 == 1 ? FORGETFUL : USUAL;
+        RaftConfig config = seed % 3 == 0 ? PLAIN : seed % 3 == 1 ? SHORT_LOG : USUAL;
         boolean operated = seed % 3 != 0 && seed % 4 != 0;
         SimOptions usual = SimOptions.DEFAULT.withNodes(1, 7);
         SimOptions options =

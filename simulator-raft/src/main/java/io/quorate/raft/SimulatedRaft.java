@@ -9,7 +9,9 @@ import io.quorate.testkit.sim.SimulatedEngine;
 import io.quorate.testkit.sim.Simulation;
 import java.util.Optional;
 
-/** The worlds of Raft's own tests, for the command line. */
+/**
+ * Makes Raft available to {@code quorate sim}, {@code quorate compare} and the tests of programs.
+ */
 public final class SimulatedRaft implements SimulatedEngine {
 
     @Override

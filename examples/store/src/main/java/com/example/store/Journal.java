@@ -27,8 +27,8 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /**
- * The files of a store: {@code state-N} with a whole state, and {@code changes-N} with what came
- * after it. The one with the highest number counts.
+ * The files of a store: {@code state-N} holds a snapshot, and {@code changes-N} the operations
+ * after it. The pair with the highest number is the current one.
  *
  * <p>All operations of one {@link KvStore#apply} are one record with a checksum, so a crash keeps
  * all of them or none.
@@ -63,7 +63,9 @@ final class Journal implements AutoCloseable {
         return directory.resolve(kind + "-" + ofNumber);
     }
 
-    /** Brings back what was written, and begins new files with it. */
+    /**
+     * Loads the current files into {@code memory}, and starts a new pair of files with the result.
+     */
     void replay(KvStore memory) throws IOException {
         if (number > 0) {
             try (DataInputStream in = reading(file("state", number))) {
@@ -82,7 +84,10 @@ final class Journal implements AutoCloseable {
         return new DataInputStream(new BufferedInputStream(Files.newInputStream(file)));
     }
 
-    /** False at the end, or at a record that a crash has left incomplete. */
+    /**
+     * Applies the next record. Returns false at the end of the file, or at a record that a crash
+     * has left incomplete.
+     */
     private static boolean replayOne(DataInputStream in, KvStore memory) throws IOException {
         byte[] record;
         try {
@@ -113,7 +118,9 @@ final class Journal implements AutoCloseable {
         return (int) checksum.getValue();
     }
 
-    /** Replaces all that was written by one state. Renaming its file makes it count. */
+    /**
+     * Replaces the current files by a snapshot. Renaming the snapshot's file is the commit point.
+     */
     synchronized void beginWith(StateSnapshot state) throws IOException {
         long next = number + 1;
         Path draft = directory.resolve("draft");
@@ -179,7 +186,9 @@ final class Journal implements AutoCloseable {
         }
     }
 
-    /** Makes durable what was written. A failed sync is never tried again: data may be gone. */
+    /**
+     * Makes the written records durable. A failed sync is never retried, since data may be lost.
+     */
     synchronized void sync() {
         try {
             if (failure != null) {

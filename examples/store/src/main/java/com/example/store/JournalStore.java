@@ -21,7 +21,7 @@ import java.util.function.Function;
  * Answers queries from memory, and writes every change to the journal first.
  *
  * @param memory holds the data
- * @param journal has all that {@code memory} holds
+ * @param journal holds the same data on disk
  */
 record JournalStore(KvStore memory, Journal journal) implements KvStore {
 
@@ -46,7 +46,10 @@ record JournalStore(KvStore memory, Journal journal) implements KvStore {
         }
     }
 
-    /** The group's log may go up to a snapshot that is written, so this store must be durable. */
+    /**
+     * Once a snapshot is written, the log up to it may be deleted, so writing it first syncs the
+     * journal.
+     */
     @Override
     public StateSnapshot snapshot() {
         StateSnapshot state = memory.snapshot();

@@ -20,10 +20,11 @@ final class Clients {
     /** Enough attempts that only a cluster that is down exhausts them. */
     static final RetryLimit LIMIT = new RetryLimit(10_000, Duration.ofSeconds(60));
 
-    /** An operation. */
+    /** One operation of a workload. */
     interface Operation {
         /**
-         * Runs it, and returns when it has ended. A thrown failure is counted.
+         * Runs the operation to completion. If it throws an exception of the client, it counts as
+         * failed.
          *
          * @param number the number of the operation
          */
@@ -44,7 +45,9 @@ final class Clients {
         this.operation = operation;
     }
 
-    /** Runs operations 0 to {@code ops}, as {@link io.quorate.cli.demo.Load#run} says. */
+    /**
+     * Runs operations 0 to {@code ops}, by the contract of {@link io.quorate.cli.demo.Load#run}.
+     */
     static void run(int ops, CountDownLatch mayFinish, Tally tally, Operation operation)
             throws InterruptedException {
         new Clients(ops, mayFinish, tally, operation).run();

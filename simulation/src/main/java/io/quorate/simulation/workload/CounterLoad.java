@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 
-/** Increments of four counters, and reads of them: one operation in four. */
+/** Increments four counters in transactions; one operation in four is a read. */
 final class CounterLoad implements Load {
 
     private static final int COUNTERS = 4;
@@ -51,7 +51,8 @@ final class CounterLoad implements Load {
         try {
             value = client.runNow(Clients.LIMIT, attempt -> add(attempt, counter)).result();
         } catch (OutcomeUnknownException e) {
-            // It stays open: it may count now, or later.
+            // The increment stays pending in the history: it may have taken effect, or may do so
+            // later.
             throw e;
         } catch (RuntimeException e) {
             history.refused(increment);

@@ -20,7 +20,10 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
 
-/** Transactions of up to four steps on four lists; from time to time on others. */
+/**
+ * Runs transactions of up to four reads and appends on four lists, and moves on to new lists
+ * regularly.
+ */
 final class ListAppendLoad implements Load {
 
     private static final int LISTS = 4;

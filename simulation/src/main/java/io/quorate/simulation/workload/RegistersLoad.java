@@ -16,19 +16,22 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Supplier;
 
-/** Puts and gets of four keys; from time to time of others. */
+/** Writes and reads four keys, and moves on to new keys regularly. */
 final class RegistersLoad implements Load {
 
     private static final int REGISTERS = 4;
 
-    /** How many operations share the same registers: few, so that an order is found quickly. */
+    /**
+     * How many operations share the same registers: few, so that the linearizability check is
+     * quick.
+     */
     private static final int OPS_PER_REGISTERS = 160;
 
     private final int ops;
     private final long seed;
     private final Tally tally = new Tally();
 
-    /** Used by one thread at a time. */
+    /** Guarded by its own monitor. */
     private final RegisterHistory history = new RegisterHistory();
 
     RegistersLoad(int ops, long seed) {
@@ -51,12 +54,12 @@ final class RegistersLoad implements Load {
         }
     }
 
-    private void read(int register, Supplier<Optional<Bytes>> question) {
+    private void read(int register, Supplier<Optional<Bytes>> request) {
         int read;
         synchronized (history) {
             read = history.read(register);
         }
-        long value = Values.number(question.get());
+        long value = Values.number(request.get());
         synchronized (history) {
             history.saw(read, value);
         }

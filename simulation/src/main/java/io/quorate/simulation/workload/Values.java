@@ -21,7 +21,7 @@ final class Values {
 
     private Values() {}
 
-    /** Draws the content of an operation: the same each time the operation is tried. */
+    /** The random numbers of an operation, which are the same in each of its attempts. */
     static SplittableRandom random(long seed, int operation) {
         return new SplittableRandom(seed * 1_000_003 + operation);
     }

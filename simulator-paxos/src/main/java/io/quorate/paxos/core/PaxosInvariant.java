@@ -13,13 +13,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules between nodes, over all their lives.
+ * The safety properties of Multi-Paxos, across all nodes and all their restarts.
  *
  * <ul>
  *   <li>A slot has one value for a ballot, and one chosen value for ever.
  *   <li>Every higher ballot proposes the value that an accept quorum has on disk in one ballot.
  *   <li>No value counts as chosen that no accept quorum has written in one ballot.
- *   <li>A node still knows after a restart all that others rely on.
+ *   <li>A promise that was sent survives a restart.
  *   <li>A leader has promises for its ballot from a prepare quorum.
  * </ul>
  */
@@ -27,7 +27,7 @@ public final class PaxosInvariant implements ClusterInvariant<PaxosMessage> {
 
     private record Led(long ballot, long era) {}
 
-    /** One node, over its lives. */
+    /** What the check remembers about one node, across its restarts. */
     private static final class Seen {
 
         /** The highest promise that others may rely on. */
@@ -36,24 +36,27 @@ public final class PaxosInvariant implements ClusterInvariant<PaxosMessage> {
         /** The newest ballot whose promise is counted. */
         private long counted = Ballot.NONE;
 
-        private @Nullable WitnessedCore life;
+        private @Nullable WitnessedCore core;
         private @Nullable Leadership leadership;
         private long governing = -1;
     }
 
-    private final Map<Long, SlotStory> slots = new HashMap<>();
+    private final Map<Long, SlotHistory> slots = new HashMap<>();
     private final Map<Long, Configuration> configurations = new HashMap<>();
     private final Set<Configuration> known = Collections.newSetFromMap(new IdentityHashMap<>());
     private final Map<NodeId, Seen> nodes = new HashMap<>();
     private final Map<Long, Set<NodeId>> promises = new HashMap<>();
     private final Set<Led> leaders = new HashSet<>();
 
-    /** Bits turn over on the last node's disk alone: its newest records may look as if torn. */
-    private NodeId mayRot = NodeId.of(NodeId.MAX);
+    /**
+     * The one node whose disk may have flipped bits. It may drop its newest records as a torn
+     * write, so its promises are not checked.
+     */
+    private NodeId mayBeDamaged = NodeId.of(NodeId.MAX);
 
     @Override
     public void check(NodeId stepped, ClusterView<PaxosMessage> cluster) {
-        mayRot = cluster.nodes() > 2 ? NodeId.of(cluster.nodes()) : NodeId.of(NodeId.MAX);
+        mayBeDamaged = cluster.nodes() > 2 ? NodeId.of(cluster.nodes()) : NodeId.of(NodeId.MAX);
         cluster.core(stepped).ifPresent(core -> check(stepped, (WitnessedCore) core));
     }
 
@@ -62,12 +65,12 @@ public final class PaxosInvariant implements ClusterInvariant<PaxosMessage> {
         Witness witness = witnessed.witness();
         see(core.configurations().current());
         core.leadership().ifPresent(leading -> see(leading.configuration()));
-        witness.takeWritten().forEach(item -> story(item.slot()).written(item, node));
+        witness.takeWritten().forEach(item -> history(item.slot()).written(item, node));
         witness.takeDurable().forEach(item -> durable(item, node, core));
         Seen seen = nodes.computeIfAbsent(node, any -> new Seen());
         checkPromises(node, core, witness, seen);
-        long from = seen.life != witnessed ? 0 : core.learner().decided() - 2;
-        seen.life = witnessed;
+        long from = seen.core != witnessed ? 0 : core.learner().decided() - 2;
+        seen.core = witnessed;
         for (Slot slot : core.acceptor().slots().from(from)) {
             check(slot, core);
         }
@@ -92,24 +95,24 @@ public final class PaxosInvariant implements ClusterInvariant<PaxosMessage> {
             return own;
         }
         Configuration other = configurations.get(era);
-        Invariant.check(other != null, "members of slot %d are not in force", era);
+        Invariant.check(other != null, "members of slot %d are not in effect", era);
         return other == null ? own : other;
     }
 
-    private SlotStory story(long slot) {
-        return slots.computeIfAbsent(slot, SlotStory::new);
+    private SlotHistory history(long slot) {
+        return slots.computeIfAbsent(slot, SlotHistory::new);
     }
 
     private void durable(Item item, NodeId node, PaxosCore core) {
         Configuration governing = configuration(item.era(), core);
-        story(item.slot()).durable(item, node, governing);
+        history(item.slot()).durable(item, node, governing);
     }
 
     private void checkPromises(NodeId node, PaxosCore core, Witness witness, Seen seen) {
         long promised = core.acceptor().promised();
         seen.bound = Math.max(seen.bound, witness.bound());
         Invariant.check(
-                promised >= seen.bound || node.equals(mayRot),
+                promised >= seen.bound || node.equals(mayBeDamaged),
                 "durable before said: others count on ballot %d, promised is %d",
                 seen.bound,
                 promised);
@@ -145,7 +148,7 @@ public final class PaxosInvariant implements ClusterInvariant<PaxosMessage> {
 
     private void check(Slot slot, PaxosCore core) {
         if (slot.chosen) {
-            story(slot.number).chosen(slot, era -> configuration(era, core));
+            history(slot.number).chosen(slot, era -> configuration(era, core));
         }
     }
 }

@@ -6,8 +6,8 @@ import java.util.List;
 /**
  * The state of a node, as the rules of a search need it.
  *
- * @param led the ballot it leads with, or {@link Ballot#NONE}
- * @param slots what it accepted or learned, in order
+ * @param led the ballot that the node leads with, or {@link Ballot#NONE}
+ * @param slots the values that it has accepted or learned, by slot
  */
 record PaxosView(long promised, long led, List<Accepted> slots) {
 

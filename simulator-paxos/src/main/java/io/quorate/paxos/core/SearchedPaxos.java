@@ -41,7 +41,7 @@ public final class SearchedPaxos implements SearchedProtocol<PaxosMessage, Paxos
                     Priority.MAX,
                     0);
 
-    /** A little time: as long as a gap may stay before it is asked for. */
+    /** The ticks of a pulse: as many as a node waits before it requests missing slots. */
     private static final int PULSE_TICKS = 3;
 
     private record ValueOf(long slot, String ballot) {}
@@ -52,7 +52,7 @@ public final class SearchedPaxos implements SearchedProtocol<PaxosMessage, Paxos
 
     private record PromiseOf(String ballot, NodeId node) {}
 
-    /** How often a value is on a disk in the same ballot. */
+    /** A value that was accepted in a slot and a ballot. */
     private record Proposal(long slot, long ballot, long digest) {}
 
     private final CoreFactory<PaxosMessage> cores;
@@ -129,7 +129,7 @@ public final class SearchedPaxos implements SearchedProtocol<PaxosMessage, Paxos
                 for (long slot = range.first(); slot <= range.last(); slot++) {
                     RuleBroken.unless(
                             recovered.accepted(slot, accepted.ballot()),
-                            "only accepted slots are confirmed: node %s says it accepted slot %d in"
+                            "only accepted slots are confirmed: node %s reports it accepted slot %d in"
                                     + " %s, and its disk has %s",
                             from,
                             slot,
@@ -179,7 +179,7 @@ public final class SearchedPaxos implements SearchedProtocol<PaxosMessage, Paxos
                 .count();
     }
 
-    /** What a quorum has in one ballot is what every higher ballot has. */
+    /** Checks that every higher ballot has the value that a quorum has accepted in one ballot. */
     private static void checkLater(Proposal settled, List<PaxosView> recovered) {
         for (PaxosView view : recovered) {
             for (PaxosView.Accepted one : view.slots()) {
@@ -223,7 +223,7 @@ public final class SearchedPaxos implements SearchedProtocol<PaxosMessage, Paxos
         return !(message instanceof Probe) && !(message instanceof ProbeReply);
     }
 
-    /** Names of points in time end like this. */
+    /** Ignores the witness, and the fields that hold times, which are recognized by their names. */
     @Override
     public boolean isIgnored(String fieldName) {
         return fieldName.equals("now")
@@ -234,7 +234,7 @@ public final class SearchedPaxos implements SearchedProtocol<PaxosMessage, Paxos
                 || fieldName.equals("witness");
     }
 
-    /** A ballot ends with the number of its node. */
+    /** Nodes are not interchangeable, since a ballot contains the id of its node. */
     @Override
     public boolean isSymmetric() {
         return false;

@@ -9,15 +9,15 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Records the log records and messages of one life of a node, for the rules between nodes. */
+/** Tracks what one run of a node writes, syncs and promises, for {@link PaxosInvariant}. */
 final class Witness {
 
     private record Written(long lsn, Item item) {}
 
-    private record Said(long lsn, long ballot) {}
+    private record Unsent(long lsn, long ballot) {}
 
     private final ArrayDeque<Written> waiting = new ArrayDeque<>();
-    private final ArrayDeque<Said> unsaid = new ArrayDeque<>();
+    private final ArrayDeque<Unsent> unsent = new ArrayDeque<>();
     private final Set<Long> promises = new HashSet<>();
     private List<Item> written = new ArrayList<>();
     private List<Item> durable = new ArrayList<>();
@@ -31,8 +31,8 @@ final class Witness {
         items.forEach(item -> waiting.addLast(new Written(lsn, item)));
     }
 
-    /** A message is on its way out, at once or as soon as everything is durable. */
-    void said(PaxosMessage message, boolean atOnce) {
+    /** Records a message that is sent at once, or as soon as all earlier records are durable. */
+    void sent(PaxosMessage message, boolean atOnce) {
         long ballot = Ballot.NONE;
         if (message instanceof Promise promise) {
             ballot = promise.ballot();
@@ -46,7 +46,7 @@ final class Witness {
         if (atOnce || lastLsn <= durableLsn) {
             bound = Math.max(bound, ballot);
         } else {
-            unsaid.addLast(new Said(lastLsn, ballot));
+            unsent.addLast(new Unsent(lastLsn, ballot));
         }
     }
 
@@ -55,29 +55,29 @@ final class Witness {
         while (!waiting.isEmpty() && waiting.getFirst().lsn() <= lsn) {
             durable.add(waiting.removeFirst().item());
         }
-        while (!unsaid.isEmpty() && unsaid.getFirst().lsn() <= lsn) {
-            bound = Math.max(bound, unsaid.removeFirst().ballot());
+        while (!unsent.isEmpty() && unsent.getFirst().lsn() <= lsn) {
+            bound = Math.max(bound, unsent.removeFirst().ballot());
         }
     }
 
-    /** The highest ballot that others may count on this node's promise for. */
+    /** The highest ballot whose promise has left this node, so that others may rely on it. */
     long bound() {
         return bound;
     }
 
-    /** Whether this node promised a ballot in this life, or tried to lead with it. */
+    /** Whether this node has promised the ballot, or campaigned with it, since its boot. */
     boolean promised(long ballot) {
         return promises.contains(ballot);
     }
 
-    /** What was written since the last call. */
+    /** The values written since the last call. */
     List<Item> takeWritten() {
         List<Item> taken = written;
         written = new ArrayList<>();
         return taken;
     }
 
-    /** What became durable since the last call. */
+    /** The values that became durable since the last call. */
     List<Item> takeDurable() {
         List<Item> taken = durable;
         durable = new ArrayList<>();

@@ -78,7 +78,7 @@ public class WitnessedCore implements ProtocolCore<PaxosMessage> {
 
             @Override
             public void sendWhenDurable(NodeId to, PaxosMessage message) {
-                witness.said(message, isSentEarly(message));
+                witness.sent(message, isSentEarly(message));
                 super.sendWhenDurable(to, message);
             }
         };

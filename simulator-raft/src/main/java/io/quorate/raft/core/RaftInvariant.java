@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
  *       before it.
  *   <li>Leader Completeness: a leader has everything that was committed in earlier terms.
  *   <li>State Machine Safety: what is committed at an index is committed there for ever.
- *   <li>A node uses the newest configuration of its log (§6), and none that its log has not.
- *   <li>What a leader counts on a peer, that peer has, and confirmed in the leader's own term
- *       (§5.3).
+ *   <li>A node uses the newest configuration of its log (§6), and none that is not in its log.
+ *   <li>A follower holds the entry at the leader's match index for it, and acknowledged it in the
+ *       leader's term (§5.3).
  * </ul>
  *
  * <p>Only what a step changed is checked, except for a new leader.
@@ -129,7 +129,10 @@ public final class RaftInvariant implements ClusterInvariant<RaftMessage> {
         }
     }
 
-    /** The last node may have flipped bits on its disk, and lose its end as if it were torn. */
+    /**
+     * Checks the leader's match indexes. The last node is exempt: a flipped bit may make it drop
+     * the end of its log as a torn write.
+     */
     private static void checkMatches(RaftNode core, ClusterView<RaftMessage> cluster) {
         if (!(core.role() instanceof Leader leader)) {
             return;
@@ -210,7 +213,7 @@ public final class RaftInvariant implements ClusterInvariant<RaftMessage> {
         Entry entry = index <= log.lastIndex() ? log.cached(index) : null;
         boolean cut = index > log.lastIndex();
         if (cut || (entry != null && !entry.command().equals(used.encode()))) {
-            throw broken("the configuration of " + index + " is used, and the log has it no more");
+            throw broken("the configuration of " + index + " is used, but is no longer in the log");
         }
     }
 
@@ -239,7 +242,10 @@ public final class RaftInvariant implements ClusterInvariant<RaftMessage> {
         }
     }
 
-    /** What to throw; texts are put together only when a rule is broken. */
+    /**
+     * The exception for a broken rule. Callers build the text only then, since the checks run after
+     * every step.
+     */
     private static IllegalStateException broken(String rule) {
         return new IllegalStateException(rule);
     }

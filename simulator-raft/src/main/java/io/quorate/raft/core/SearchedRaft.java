@@ -15,11 +15,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Raft as the paper has it, for a search: nobody is asked before an election, a leader goes on
- * without followers, and entries travel one by one.
+ * Raft as in the paper, for the exhaustive search: without pre-vote and check-quorum, and with one
+ * entry in each message.
  *
- * <p>The rules are those of figure 3 of the paper, and two more: what a node tells others it does
- * not forget, and what is committed is on the disks of a majority.
+ * <p>The rules are those of figure 3 of the paper, and two more: a vote or acknowledgement is
+ * durable before it is sent, and a committed entry is on the disks of a majority.
  */
 public final class SearchedRaft implements SearchedProtocol<RaftMessage, RaftView> {
 
@@ -46,7 +46,7 @@ public final class SearchedRaft implements SearchedProtocol<RaftMessage, RaftVie
         this.codec = codec;
     }
 
-    /** A core as it is searched. */
+    /** Creates a core with the settings of the search. */
     public static ProtocolCore<RaftMessage> core(CoreContext context) {
         return new RaftCore(context, CONFIG);
     }
@@ -164,7 +164,7 @@ public final class SearchedRaft implements SearchedProtocol<RaftMessage, RaftVie
         }
     }
 
-    /** Names of what counts time end like this. */
+    /** Ignores the fields that count time, which are recognized by their names. */
     @Override
     public boolean isIgnored(String fieldName) {
         return fieldName.equals("now") || fieldName.endsWith("Tick") || fieldName.endsWith("Ticks");

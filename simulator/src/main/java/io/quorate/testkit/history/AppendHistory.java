@@ -7,12 +7,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A history of transactions on lists. A transaction appends values to lists and reads whole lists;
- * no value is ever appended twice. Since a list shows the order of all earlier appends, the reads
- * show how the transactions depend on each other.
+ * A history of transactions on lists. A transaction appends values to lists and reads complete
+ * lists; no value is ever appended twice. Since a list shows the order of all earlier appends, the
+ * reads show how the transactions depend on each other.
  *
- * <p>Can be used by many threads. Record the begin of a transaction before it is sent, and its end
- * after its answer has arrived.
+ * <p>Can be used by many threads. Call {@link #begin} before a transaction is sent, and record its
+ * outcome after the response has arrived.
  */
 public final class AppendHistory {
 
@@ -28,7 +28,7 @@ public final class AppendHistory {
     /** Appends a value. */
     public record Append(int list, long value) implements Step {}
 
-    /** Reads a whole list. */
+    /** Reads a complete list. */
     public record Read(int list, List<Long> seen) implements Step {
         public Read {
             seen = List.copyOf(seen);

@@ -52,7 +52,7 @@ final class AppendTransaction {
         }
     }
 
-    /** Whether it committed: its client got that answer, or others saw its appends. */
+    /** Whether it committed: its client received that outcome, or others saw its appends. */
     boolean tookEffect(Set<Long> seen) {
         if (fate != Fate.UNKNOWN) {
             return fate == Fate.COMMITTED;
@@ -91,7 +91,10 @@ final class AppendTransaction {
         return last;
     }
 
-    /** Whether it saw its own appends, and otherwise the same list each time. */
+    /**
+     * Checks that the transaction saw its own appends, and otherwise the same list in each read.
+     * Returns the violation, if any.
+     */
     Optional<String> inconsistency() {
         Map<Integer, List<Long>> known = new HashMap<>();
         Map<Integer, List<Long>> own = new HashMap<>();

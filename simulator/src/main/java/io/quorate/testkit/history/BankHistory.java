@@ -11,11 +11,11 @@ public final class BankHistory {
 
     private final int accounts;
     private final long total;
-    private long looks;
+    private long reads;
     private Optional<String> violation = Optional.empty();
 
     /**
-     * Starts without reads.
+     * Creates an empty history.
      *
      * @param total the sum of all accounts, which never changes
      */
@@ -31,7 +31,7 @@ public final class BankHistory {
      * @param balances the balance of each account
      */
     public synchronized void saw(String who, List<Long> balances) {
-        looks++;
+        reads++;
         if (violation.isPresent()) {
             return;
         }
@@ -51,7 +51,7 @@ public final class BankHistory {
 
     /** The number of reads. */
     public synchronized long looks() {
-        return looks;
+        return reads;
     }
 
     /** The first read with a wrong sum or a negative balance; empty if there is none. */

@@ -9,8 +9,8 @@ import java.util.TreeMap;
 /**
  * A history of clients that increment counters by one, and read them. A counter begins at 0.
  *
- * <p>Can be used by many threads. Record the begin of an operation before it is sent, and its end
- * after its answer has arrived.
+ * <p>Can be used by many threads. Record an operation before it is sent, and its outcome after the
+ * response has arrived.
  */
 public final class CounterHistory {
 
@@ -100,7 +100,10 @@ public final class CounterHistory {
         return Optional.empty();
     }
 
-    /** Each value is the result of one increment; only those of unknown outcome leave gaps. */
+    /**
+     * Checks that no two increments return the same value, and that only increments of unknown
+     * outcome leave gaps.
+     */
     private static Optional<String> repeated(List<Operation> all) {
         TreeMap<Long, Operation> increments = new TreeMap<>();
         long unknown = 0;

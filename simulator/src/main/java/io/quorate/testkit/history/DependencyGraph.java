@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The transactions, and the order that their results demand. A cycle means that there is no valid
- * order; the names of cycles are those of Adya's thesis.
+ * The dependencies between transactions that their results imply. A cycle means that no serial
+ * order exists. Cycles are named as in Adya's thesis.
  */
 final class DependencyGraph {
 
@@ -41,7 +41,10 @@ final class DependencyGraph {
         this.orders = orders;
     }
 
-    /** A cycle, if there is one. Only valid if every single read is in order. */
+    /**
+     * Describes a cycle, if there is one. Requires that {@link ListOrders#violation} has found
+     * nothing.
+     */
     Optional<String> violation() {
         addWrites();
         for (AppendTransaction reader : transactions) {
@@ -53,9 +56,9 @@ final class DependencyGraph {
         EnumSet<Kind> kinds = EnumSet.noneOf(Kind.class);
         for (Kind kind : Kind.values()) {
             kinds.add(kind);
-            List<Edge> circle = circle(kinds);
-            if (!circle.isEmpty()) {
-                return Optional.of(describe(circle));
+            List<Edge> cycle = cycle(kinds);
+            if (!cycle.isEmpty()) {
+                return Optional.of(describe(cycle));
             }
         }
         return Optional.empty();
@@ -79,7 +82,7 @@ final class DependencyGraph {
             for (Append append : writer.appends()) {
                 List<Long> order = orders.order(append.list());
                 if (!order.isEmpty() && !order.contains(append.value())) {
-                    // It can only come after all values that were seen.
+                    // An append that no read saw can only come after all values that were seen.
                     addWrites(append.list(), order.get(order.size() - 1), append.value());
                 }
             }
@@ -126,7 +129,7 @@ final class DependencyGraph {
                 "the former did not see " + value + " in list " + read.list());
     }
 
-    /** Leaves out edges that follow from two others. */
+    /** Adds the real-time edges, except those that follow by transitivity. */
     private void addTime() {
         List<AppendTransaction> begun = new ArrayList<>(transactions);
         begun.sort(Comparator.comparingLong(transaction -> transaction.began));
@@ -148,14 +151,14 @@ final class DependencyGraph {
     }
 
     /** The shortest cycle with edges of these kinds; empty if there is none. */
-    private List<Edge> circle(Set<Kind> kinds) {
-        Set<AppendTransaction> left = inCircles(kinds);
+    private List<Edge> cycle(Set<Kind> kinds) {
+        Set<AppendTransaction> left = possiblyInCycles(kinds);
         List<Edge> shortest = List.of();
         for (AppendTransaction start : transactions) {
             if (left.contains(start)) {
-                List<Edge> circle = circle(start, left, kinds);
-                if (!circle.isEmpty() && (shortest.isEmpty() || circle.size() < shortest.size())) {
-                    shortest = circle;
+                List<Edge> cycle = cycle(start, left, kinds);
+                if (!cycle.isEmpty() && (shortest.isEmpty() || cycle.size() < shortest.size())) {
+                    shortest = cycle;
                 }
             }
         }
@@ -163,7 +166,7 @@ final class DependencyGraph {
     }
 
     /** Removes transactions without predecessors until none is left, and returns the rest. */
-    private Set<AppendTransaction> inCircles(Set<Kind> kinds) {
+    private Set<AppendTransaction> possiblyInCycles(Set<Kind> kinds) {
         Map<AppendTransaction, Integer> before = new HashMap<>();
         transactions.forEach(transaction -> before.put(transaction, 0));
         for (List<Edge> some : edges.values()) {
@@ -195,7 +198,7 @@ final class DependencyGraph {
         }
     }
 
-    private List<Edge> circle(
+    private List<Edge> cycle(
             AppendTransaction start, Set<AppendTransaction> within, Set<Kind> kinds) {
         Map<AppendTransaction, Edge> reachedBy = new HashMap<>();
         ArrayDeque<AppendTransaction> next = new ArrayDeque<>(List.of(start));
@@ -208,26 +211,26 @@ final class DependencyGraph {
                 }
             }
         }
-        List<Edge> circle = new ArrayList<>();
+        List<Edge> cycle = new ArrayList<>();
         Edge edge = reachedBy.get(start);
         while (edge != null) {
-            circle.add(0, edge);
+            cycle.add(0, edge);
             edge = edge.from() == start ? null : reachedBy.get(edge.from());
         }
-        return circle;
+        return cycle;
     }
 
-    private static String describe(List<Edge> circle) {
-        return name(circle)
+    private static String describe(List<Edge> cycle) {
+        return name(cycle)
                 + ": "
-                + circle.stream()
+                + cycle.stream()
                         .map(edge -> edge.from() + " before " + edge.to() + ", as " + edge.why())
                         .collect(Collectors.joining("; "));
     }
 
-    private static String name(List<Edge> circle) {
+    private static String name(List<Edge> cycle) {
         Map<Kind, Long> counts =
-                circle.stream().collect(Collectors.groupingBy(Edge::kind, Collectors.counting()));
+                cycle.stream().collect(Collectors.groupingBy(Edge::kind, Collectors.counting()));
         if (counts.containsKey(Kind.TIME)) {
             return "against real time";
         }

@@ -12,8 +12,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Searches an order of the operations on one register by trying them out: the algorithm of Wing and
- * Gong, with Lowe's cache of states that were tried.
+ * Searches for a linearization of the operations on one register by backtracking: the algorithm of
+ * Wing and Gong, with Lowe's cache of states that were tried.
  */
 final class LinearOrder {
 
@@ -27,7 +27,9 @@ final class LinearOrder {
     private long value;
     private @Nullable RegisterOperation farthest;
 
-    /** The begin or the end of an operation, in a list in the order of time. */
+    /**
+     * The invocation or the response of an operation, as a node of a list that is sorted by time.
+     */
     private static final class Event {
         final int index;
         final @Nullable RegisterOperation operation;
@@ -114,7 +116,10 @@ final class LinearOrder {
         return Optional.empty();
     }
 
-    /** Takes the operation that begins here as the next one if possible, or else moves on. */
+    /**
+     * Linearizes the operation that begins here next, if possible, and returns the event to
+     * continue with.
+     */
     private @Nullable Event tryNext(Event begin) {
         RegisterOperation operation = operations.get(begin.index);
         boolean fits = operation.write || operation.value == value;

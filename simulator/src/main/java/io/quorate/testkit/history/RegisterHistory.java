@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * A history of clients that write and read registers. Each call happens later than the call before.
- * A register begins at 0.
+ * A history of clients that write and read registers. The order of the calls to this class is the
+ * real-time order of the events. A register begins at 0.
  *
  * <p>Used by one thread.
  */
@@ -66,12 +66,12 @@ public final class RegisterHistory {
     }
 
     /**
-     * Whether there is an order of all operations that have ended, and any of the writes that have
-     * not, in which each one takes place between its begin and its end and each read sees the write
-     * before it.
+     * Checks linearizability: whether the completed operations, and any of the pending writes, have
+     * an order in which each takes effect between its invocation and its response, and each read
+     * returns the latest write.
      *
-     * @return empty if there is; otherwise the register that has none, and the operation that did
-     *     not fit into any order that was tried
+     * @return empty if there is such an order; otherwise the register that has none, and the
+     *     operation that did not fit into any order that was tried
      * @throws IllegalStateException if a register takes more than a million steps
      */
     public Optional<String> violation() {

@@ -7,7 +7,7 @@ import io.quorate.runtime.MessageCodec;
 /**
  * An engine whose speed is compared.
  *
- * @param name the name of the engine with its settings, for people
+ * @param name the engine and its settings, as printed in the results
  * @param cores creates its nodes, with ticks of {@link Course#TICK}
  * @param codec encodes its messages, to measure them
  * @param readsQuorums whether it can read from a quorum, without a leader

@@ -34,7 +34,7 @@ public record Course(
     /** The time between two ticks of a core. */
     public static final Duration TICK = Duration.ofMillis(10);
 
-    /** An event at a node, by its number; 0 stands for the leader at that time. */
+    /** A scheduled event at the node with this number; 0 stands for the leader at that time. */
     public record Happening(Duration at, What what, int node) {}
 
     /** The kinds of event. */

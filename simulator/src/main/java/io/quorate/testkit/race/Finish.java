@@ -10,12 +10,12 @@ public final class Finish {
     private final List<Long> latencies = new ArrayList<>();
     private final List<Long> gaps = new ArrayList<>();
     private final List<Long> replacements = new ArrayList<>();
-    private long asked;
+    private long requested;
     private long messages;
     private long bytes;
 
-    void asked() {
-        asked++;
+    void requested() {
+        requested++;
     }
 
     /** A command was decided, or a read served. */
@@ -28,7 +28,10 @@ public final class Finish {
         replacements.add(nanos);
     }
 
-    /** The longest time in a run in which nothing was done. */
+    /**
+     * Records the longest pause of a run: the longest time without a decided command or a served
+     * read.
+     */
     void gap(long nanos) {
         gaps.add(nanos);
     }
@@ -43,25 +46,25 @@ public final class Finish {
         latencies.addAll(other.latencies);
         gaps.addAll(other.gaps);
         replacements.addAll(other.replacements);
-        asked += other.asked;
+        requested += other.requested;
         messages += other.messages;
         bytes += other.bytes;
     }
 
-    /** The share of all commands or reads that were done. */
+    /** The share of all commands or reads that completed. */
     public double doneShare() {
-        return asked == 0 ? 0 : latencies.size() / (double) asked;
+        return requested == 0 ? 0 : latencies.size() / (double) requested;
     }
 
     /**
-     * The time from a command to its application on the leader, or from a read to its answer, in
+     * The time from a command to its application on the leader, or from a read to its result, in
      * milliseconds.
      */
     public double latencyMillis(double quantile) {
         return millis(latencies, quantile);
     }
 
-    /** The longest time in which nothing was done, in milliseconds, over all runs. */
+    /** A quantile, over all runs, of a run's longest pause without progress, in milliseconds. */
     public double gapMillis(double quantile) {
         return millis(gaps, quantile);
     }

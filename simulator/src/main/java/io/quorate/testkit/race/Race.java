@@ -83,7 +83,7 @@ public final class Race<M> {
         for (Happening happening : course.happenings()) {
             after(happening.at().toNanos(), () -> happen(happening));
         }
-        ask(end);
+        propose(end);
         if (course.readsAt() > 0) {
             read(end);
         }
@@ -124,20 +124,20 @@ public final class Race<M> {
 
     private void start(Runner<M> runner) {
         runner.start();
-        int life = runner.life();
-        after(random.nextLong(Course.TICK.toNanos()), () -> tick(runner, life));
+        int boot = runner.boot();
+        after(random.nextLong(Course.TICK.toNanos()), () -> tick(runner, boot));
     }
 
-    private void tick(Runner<M> runner, int life) {
-        if (runner.runs(life)) {
+    private void tick(Runner<M> runner, int boot) {
+        if (runner.runs(boot)) {
             runner.take(new Input.Tick<>());
-            after(Course.TICK.toNanos(), () -> tick(runner, life));
+            after(Course.TICK.toNanos(), () -> tick(runner, boot));
         }
     }
 
-    private void ask(long end) {
+    private void propose(long end) {
         if (course.readsAt() == 0) {
-            finish.asked();
+            finish.requested();
         }
         for (Runner<M> runner : runners) {
             if (runner.leads()) {
@@ -146,12 +146,12 @@ public final class Race<M> {
             }
         }
         if (now + course.commandEvery().toNanos() < end) {
-            after(course.commandEvery().toNanos(), () -> ask(end));
+            after(course.commandEvery().toNanos(), () -> propose(end));
         }
     }
 
     private void read(long end) {
-        finish.asked();
+        finish.requested();
         runners.get(course.readsAt() - 1).read(++commands, contender.reads());
         if (now + READ_EVERY_NANOS < end) {
             after(READ_EVERY_NANOS, () -> read(end));
@@ -190,11 +190,11 @@ public final class Race<M> {
 
     void afterSync(int number, Runnable done) {
         Runner<M> runner = runners.get(number - 1);
-        int life = runner.life();
+        int boot = runner.boot();
         after(
                 course.syncNanos().get(number - 1),
                 () -> {
-                    if (runner.runs(life)) {
+                    if (runner.runs(boot)) {
                         done.run();
                     }
                 });

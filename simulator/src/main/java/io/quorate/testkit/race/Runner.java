@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A node in the scenario: its core, which each start creates again, and its disk. */
+/** A node of a {@link Race}: its disk, and its core, which is created again at each boot. */
 final class Runner<M> implements Effects<M> {
 
     private record Sent<M>(NodeId to, M message, long afterLsn) {}
@@ -31,14 +31,14 @@ final class Runner<M> implements Effects<M> {
     private final List<Sent<M>> outgoing = new ArrayList<>();
     private final List<Input<M>> next = new ArrayList<>();
     private final Map<Long, Long> proposals = new HashMap<>();
-    private final Map<Long, Long> askedAt = new HashMap<>();
+    private final Map<Long, Long> requestedAt = new HashMap<>();
     private final Map<Long, Long> readAt = new HashMap<>();
 
     /** Reads that wait until a position is applied, by that position. */
     private final TreeMap<Long, List<Long>> reads = new TreeMap<>();
 
     private int durable;
-    private int life;
+    private int boot;
     private boolean syncing;
     private long decided;
     private @Nullable ProtocolCore<M> core;
@@ -53,18 +53,18 @@ final class Runner<M> implements Effects<M> {
         return core != null && core.status().leading();
     }
 
-    int life() {
-        return life;
+    int boot() {
+        return boot;
     }
 
     boolean runs(int wanted) {
-        return core != null && life == wanted;
+        return core != null && boot == wanted;
     }
 
     /** Starts the process. The state machine is durable, and keeps its position. */
     void start() {
-        life++;
-        long seed = race.seed() * 31 + number * 7L + life;
+        boot++;
+        long seed = race.seed() * 31 + number * 7L + boot;
         ProtocolCore<M> started =
                 race.contender()
                         .cores()
@@ -83,14 +83,14 @@ final class Runner<M> implements Effects<M> {
         outgoing.clear();
         next.clear();
         proposals.clear();
-        askedAt.clear();
+        requestedAt.clear();
         readAt.clear();
         reads.clear();
         syncing = false;
     }
 
     void propose(long id, Bytes command) {
-        askedAt.put(id, race.now());
+        requestedAt.put(id, race.now());
         take(new Input.Proposed<>(id, command));
     }
 
@@ -101,12 +101,12 @@ final class Runner<M> implements Effects<M> {
         }
     }
 
-    /** Asks this leader for other members. */
+    /** Requests a membership change at this leader. */
     void replace(long id, List<Member> members) {
         ProtocolCore<M> running = core;
         if (running != null) {
             long version = running.status().membership().version();
-            askedAt.put(id, race.now());
+            requestedAt.put(id, race.now());
             take(new Input.MembershipRequested<>(id, new MembershipChange(version, members)));
         }
     }
@@ -185,9 +185,9 @@ final class Runner<M> implements Effects<M> {
     public void decide(long position, long epoch, Bytes command) {
         decideInternal(position, epoch);
         Long id = proposals.remove(position);
-        Long asked = id == null ? null : askedAt.remove(id);
-        if (asked != null) {
-            race.decided(race.now() - asked);
+        Long requested = id == null ? null : requestedAt.remove(id);
+        if (requested != null) {
+            race.decided(race.now() - requested);
         }
     }
 
@@ -201,9 +201,9 @@ final class Runner<M> implements Effects<M> {
     }
 
     private void served(long id) {
-        Long asked = readAt.remove(id);
-        if (asked != null) {
-            race.served(race.now() - asked);
+        Long requested = readAt.remove(id);
+        if (requested != null) {
+            race.served(race.now() - requested);
         }
     }
 
@@ -214,7 +214,7 @@ final class Runner<M> implements Effects<M> {
 
     @Override
     public void refuse(long id, ConsensusError why) {
-        askedAt.remove(id);
+        requestedAt.remove(id);
         readAt.remove(id);
     }
 
@@ -228,9 +228,9 @@ final class Runner<M> implements Effects<M> {
 
     @Override
     public void complete(long id) {
-        Long asked = askedAt.remove(id);
-        if (asked != null) {
-            race.replaced(race.now() - asked);
+        Long requested = requestedAt.remove(id);
+        if (requested != null) {
+            race.replaced(race.now() - requested);
         }
     }
 

@@ -4,9 +4,9 @@ package io.quorate.testkit.search;
  * An event that can happen at a node.
  *
  * @param kind the kind of event
- * @param number the number of the packet that arrives, or of the command, or how many batches are
- *     synced
- * @param slow whether the node continues before its disk has synced the present writes
+ * @param number the number of the arriving packet, the number of the proposed command, or the count
+ *     of synced batches
+ * @param slow whether the node continues before its disk has synced the writes of this event
  */
 record Action(Kind kind, int number, boolean slow) {
 

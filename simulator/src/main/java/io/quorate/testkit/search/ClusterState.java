@@ -3,8 +3,9 @@ package io.quorate.testkit.search;
 import java.util.Arrays;
 
 /**
- * A state of the cluster as numbers: the state of each node, the facts, how often each kind of
- * event happened, and then the messages in transit, in order.
+ * Operations on a cluster state, which is an {@code int[]}: the state number of each node, the
+ * number of the facts, the packed event counts, and then the sorted numbers of the messages in
+ * flight.
  */
 final class ClusterState {
 
@@ -55,8 +56,8 @@ final class ClusterState {
     }
 
     /**
-     * The state after a step of a node: without the message that arrived, if it is not negative,
-     * and with the messages that were sent.
+     * The state after a step of a node: without the delivered message {@code taken}, unless that is
+     * negative, and with the messages {@code sent}.
      */
     static int[] after(
             int[] state, int nodes, int node, int next, int facts, int taken, int[] sent) {

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
- * The facts that rules have noted in a schedule: keys, each with the one value that it must always
- * have. Immutable.
+ * The facts that rules have recorded along a schedule, such as the leader of a term. Each key must
+ * keep its first value. Immutable.
  */
 public final class Facts {
 

@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A hash over the whole state of a core: all fields of all its objects, except clocks and random
+ * A hash over the complete state of a core: all fields of all its objects, except clocks and random
  * numbers. So no part of the state can be left out by mistake.
  *
  * <p>Objects of the project that are neither records nor enums are hashed once; a second reference
@@ -173,7 +173,7 @@ final class Fingerprint {
         }
 
         private void addOwn(Object object, Class<?> type) {
-            // A lambda: only code. The values that it captured never change.
+            // A lambda is skipped: the values that it captured never change.
             if (type.isHidden() || type.isSynthetic()) {
                 return;
             }

@@ -10,19 +10,20 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A core with its disk, between boot and crash. It holds messages back like a real host. Its state
- * machine applies decisions at once, and does not survive a crash.
+ * A running core with its disk, between boot and crash. Like the real host, it holds back messages
+ * until the records before them are durable. Its state machine applies decisions at once, and does
+ * not survive a crash.
  */
 final class LiveNode<M, V> extends QuietEffects<M> implements SearchedNode<M> {
 
-    /** A decision; without a command if it is an entry of the protocol itself. */
+    /** A decided position. The command is empty for an entry of the protocol itself. */
     record Decision(long position, String command) {}
 
     private record Held<M>(long lsn, Sent<M> sent) {}
 
     private record Load(long fromLsn, long toLsn) {}
 
-    /** Is called after every step of a core. */
+    /** Called after every step of a core. */
     interface Watcher<M> {
         void stepped(NodeId node, ProtocolCore<M> core);
     }
@@ -97,7 +98,10 @@ final class LiveNode<M, V> extends QuietEffects<M> implements SearchedNode<M> {
         }
     }
 
-    /** The disk has synced this number of written batches. */
+    /**
+     * Makes the oldest {@code batches} written batches durable, and sends the messages that waited
+     * for them.
+     */
     void sync(int batches) {
         for (int i = 0; i < batches; i++) {
             durable = unsynced.removeFirst();
@@ -163,7 +167,7 @@ final class LiveNode<M, V> extends QuietEffects<M> implements SearchedNode<M> {
         return taken;
     }
 
-    /** The views of its core since the last call, and its present one. */
+    /** The views that the core has gone through since the last call, including the current one. */
     List<V> takeViews() {
         List<V> taken = List.copyOf(views);
         views.subList(0, views.size() - 1).clear();

@@ -8,8 +8,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A state that a node can be in, and one way to reach it: the disk that it boots from, or another
- * state and an event.
+ * A state of one node, and how to reach it again: by booting from a disk, or by an event in an
+ * earlier state.
  */
 final class NodeState<V> {
 
@@ -17,7 +17,7 @@ final class NodeState<V> {
     final NodeId self;
     final Hash.Value fingerprint;
 
-    /** Absent if the node just booted. */
+    /** The state before the event {@link #last}; null if the node has just booted. */
     final @Nullable NodeState<V> before;
 
     final Action last;

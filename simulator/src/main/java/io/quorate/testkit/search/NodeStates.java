@@ -12,9 +12,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All states that nodes were found in, with the transitions between them. A core runs once for each
- * event in each of them, however many states of the cluster contain it: the core is booted, goes
- * the same way again, and has to reach exactly the same state.
+ * All node states that the search has found, with the transitions between them. Each transition is
+ * computed once, however many cluster states contain it. To compute it, the core is booted and its
+ * earlier events are replayed, which must lead to exactly the same state.
  */
 final class NodeStates<M, V> {
 
@@ -74,9 +74,9 @@ final class NodeStates<M, V> {
                 LiveNode<M, V> node = booted(state.self, state.disk, action, NodeStates::unwatched);
                 return transition(null, action, state.disk, node, true);
             }
-            LiveNode<M, V> node = alive(state);
+            LiveNode<M, V> node = rebuild(state);
             int written = node.disk().size() + node.unsyncedRecords();
-            happen(node, action);
+            apply(node, action);
             boolean wrote = node.disk().size() + node.unsyncedRecords() > written;
             return transition(state, action, List.of(), node, wrote);
         } catch (RuntimeException | AssertionError e) {
@@ -90,7 +90,7 @@ final class NodeStates<M, V> {
                 : "the core of node " + self + " failed: " + failure;
     }
 
-    private LiveNode<M, V> alive(NodeState<V> state) {
+    private LiveNode<M, V> rebuild(NodeState<V> state) {
         List<Action> actions = new ArrayList<>();
         NodeState<V> at = state;
         while (at.before != null) {
@@ -99,13 +99,16 @@ final class NodeStates<M, V> {
         }
         LiveNode<M, V> node = booted(at.self, at.bootDisk, at.last, NodeStates::unwatched);
         for (int i = actions.size() - 1; i >= 0; i--) {
-            happen(node, actions.get(i));
+            apply(node, actions.get(i));
         }
         node.takeOutgoing();
         node.takeDecisions();
         node.takeViews();
         if (!node.fingerprint(fingerprint).equals(state.fingerprint)) {
-            throw new RuleBroken("the same inputs brought node " + state.self + " elsewhere");
+            throw new RuleBroken(
+                    "node "
+                            + state.self
+                            + " is not deterministic: equal inputs led to another state");
         }
         return node;
     }
@@ -124,7 +127,7 @@ final class NodeStates<M, V> {
     }
 
     /** Runs an event other than a crash. */
-    void happen(LiveNode<M, V> node, Action action) {
+    void apply(LiveNode<M, V> node, Action action) {
         coreSteps++;
         switch (action.kind()) {
             case DELIVERY -> {
@@ -138,7 +141,7 @@ final class NodeStates<M, V> {
                             new Input.Proposed<>(
                                     action.number(), Bytes.utf8("c" + action.number())));
             case SYNC -> node.sync(action.number());
-            case CRASH -> throw new IllegalArgumentException("a crash ends a life");
+            case CRASH -> throw new IllegalArgumentException("a crash needs a new boot");
         }
         if (!action.slow()) {
             node.syncAll();

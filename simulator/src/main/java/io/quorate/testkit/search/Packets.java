@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** All messages that were ever sent, as bytes. Each has a number; equal ones share it. */
+/** All messages that were ever sent, as bytes. Each distinct message has a number. */
 final class Packets<M> {
 
     /** A message in transit. */
@@ -32,7 +32,7 @@ final class Packets<M> {
         return codec.decode(packets.get(number).message());
     }
 
-    /** The numbers of messages that a node sends, in order. */
+    /** The numbers of the messages that a node sends, sorted. */
     int[] numbers(NodeId from, List<Sent<M>> sent) {
         int[] found = new int[sent.size()];
         for (int i = 0; i < found.length; i++) {

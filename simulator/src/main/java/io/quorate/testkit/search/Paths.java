@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** How each state was reached first: the step and the state before it. */
+/** For each state, the state and the step from which the search first reached it. */
 final class Paths {
 
     /**
@@ -32,7 +32,7 @@ final class Paths {
     private long[] steps = new long[1 << 12];
     private int count;
 
-    /** The first state has no step. */
+    /** Adds a state, and returns its number. The arguments are ignored for the first state. */
     int add(int parent, long step) {
         if (count == parents.length) {
             parents = Arrays.copyOf(parents, 2 * count);

@@ -4,7 +4,10 @@ import io.quorate.testkit.search.Action.Kind;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A schedule that leads to the state where a search begins. Its steps do not count as bounds. */
+/**
+ * A fixed schedule that leads to the state where a search begins. Its steps do not count against
+ * the bounds.
+ */
 public final class Prologue {
 
     /** The first number of its commands, so that they differ from those of the search. */
@@ -14,7 +17,7 @@ public final class Prologue {
     public static final Prologue NONE = new Prologue(List.of());
 
     /**
-     * The next event.
+     * One event of the prologue.
      *
      * @param from the sender, for a delivery
      * @param message the simple name of the message's class, for a delivery

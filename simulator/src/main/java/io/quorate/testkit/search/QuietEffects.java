@@ -7,7 +7,10 @@ import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.runtime.Effects;
 
-/** Effects that do nothing but number records. Snapshots are not supported. */
+/**
+ * Effects that are ignored, except that appended records get sequence numbers. Snapshots are not
+ * supported.
+ */
 class QuietEffects<M> implements Effects<M> {
 
     private long lastLsn;

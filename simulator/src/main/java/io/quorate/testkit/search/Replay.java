@@ -9,7 +9,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/** Runs a schedule on the same cores from beginning to end. */
+/**
+ * Runs a schedule from its first step on live cores, and checks an invariant of the simulator after
+ * each step.
+ */
 final class Replay<M, V> {
 
     private final NodeStates<M, V> steps;
@@ -35,7 +38,7 @@ final class Replay<M, V> {
                         step.node(),
                         steps.booted(node.self(), List.copyOf(node.disk()), action, this::stepped));
             } else {
-                steps.happen(node, action);
+                steps.apply(node, action);
             }
         }
     }

@@ -1,6 +1,6 @@
 package io.quorate.testkit.search;
 
-/** A rule does not hold in a state that can be reached. */
+/** Thrown when a rule does not hold in a reachable state. */
 public final class RuleBroken extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Checks the rules after each step, and numbers the facts that they note. */
+/** Checks the rules after each step, and numbers the facts that they record. */
 final class Rules<M, V> {
 
     private record Decided(long position) {}
@@ -36,7 +36,7 @@ final class Rules<M, V> {
     }
 
     /**
-     * The facts after a step of a node.
+     * Checks a step of a node, and returns the number of the facts after it.
      *
      * @throws RuleBroken if it breaks a rule
      */
@@ -46,13 +46,13 @@ final class Rules<M, V> {
         }
         Integer known = transition.factsAfter.get(before);
         if (known == null) {
-            known = number(look(node, transition.seen, facts.get(before)));
+            known = number(checkStep(node, transition.seen, facts.get(before)));
             transition.factsAfter.put(before, known);
         }
         return known;
     }
 
-    private Facts look(NodeId node, Transition.Seen<V> seen, Facts before) {
+    private Facts checkStep(NodeId node, Transition.Seen<V> seen, Facts before) {
         Facts now = before;
         for (V view : seen.views()) {
             now = protocol.check(node, view, now);
@@ -72,7 +72,7 @@ final class Rules<M, V> {
     }
 
     /**
-     * Checks that enough survives if all nodes crash now.
+     * Checks that no decision is lost if all nodes crash now.
      *
      * @throws RuleBroken if it does not
      */

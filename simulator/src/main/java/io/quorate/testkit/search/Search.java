@@ -13,14 +13,14 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Visits every state that a small cluster can reach within some bounds, those with the fewest steps
- * first. So the first schedule found that breaks a rule is a shortest one.
+ * Visits every state that a small cluster can reach within some bounds, breadth first. So the first
+ * schedule found that breaks a rule is a shortest one.
  *
  * <p>The cores are real, and so are the bytes that they write and send. A state of the cluster is
  * the state of each node with its disk, the messages in transit, the number of events of each kind,
- * and the facts that rules have noted. States that are equal in all of these count as one.
+ * and the facts that rules have recorded. States that are equal in all of these count as one.
  *
- * <p>Runs in one thread. The same search always finds the same.
+ * <p>Runs in one thread. The result is deterministic.
  *
  * @param <M> the protocol's messages
  * @param <V> the views that its rules check
@@ -38,7 +38,10 @@ public final class Search<M, V> {
     private final StateSet visited = new StateSet();
     private final Paths paths = new Paths();
 
-    /** The states of the last level, with their paths. */
+    /**
+     * The states of the newest level. Their numbers in {@link #paths} begin at {@link
+     * #frontierStart}.
+     */
     private List<int[]> frontier = new ArrayList<>();
 
     private int frontierStart;
@@ -46,7 +49,7 @@ public final class Search<M, V> {
     private long transitions;
     private int depth;
     private long newStates;
-    private boolean gaveUp;
+    private boolean aborted;
     private List<Step> taken = List.of();
     private List<Step> opening = List.of();
 
@@ -86,7 +89,7 @@ public final class Search<M, V> {
         long started = System.nanoTime();
         try {
             begin();
-            while (depth < bounds.steps() && !frontier.isEmpty() && !gaveUp) {
+            while (depth < bounds.steps() && !frontier.isEmpty() && !aborted) {
                 expand();
                 depth++;
                 progress.accept(report(Optional.empty(), started));
@@ -101,14 +104,14 @@ public final class Search<M, V> {
         return new SearchReport(
                 bounds,
                 broken,
-                broken.isPresent() ? new Story<>(packets).of(taken) : List.of(),
+                broken.isPresent() ? new ScheduleText<>(packets).of(taken) : List.of(),
                 visited.size(),
                 transitions,
                 nodes.count(),
                 nodes.coreSteps(),
                 depth,
-                broken.isEmpty() && !gaveUp,
-                broken.isEmpty() && !gaveUp && newStates == 0,
+                broken.isEmpty() && !aborted,
+                broken.isEmpty() && !aborted && newStates == 0,
                 System.nanoTime() - started);
     }
 
@@ -163,7 +166,7 @@ public final class Search<M, V> {
         int node = line.node() - 1;
         int number =
                 switch (line.kind()) {
-                    case DELIVERY -> onItsWay(line);
+                    case DELIVERY -> findInFlight(line);
                     case PROPOSAL -> Prologue.COMMAND_OFFSET + taken.size();
                     default -> 0;
                 };
@@ -174,7 +177,7 @@ public final class Search<M, V> {
         first = after(first, step);
     }
 
-    private int onItsWay(Prologue.Line line) {
+    private int findInFlight(Prologue.Line line) {
         for (int at = first.length - 1; at >= ClusterState.firstPacket(count); at--) {
             Packets.Packet packet = packets.get(first[at]);
             boolean wanted =
@@ -188,7 +191,7 @@ public final class Search<M, V> {
                 return first[at];
             }
         }
-        throw new IllegalArgumentException("no such message on its way: " + line);
+        throw new IllegalArgumentException("no such message is in flight: " + line);
     }
 
     // ---- one level ----
@@ -199,7 +202,7 @@ public final class Search<M, V> {
         frontier = new ArrayList<>();
         frontierStart = paths.count();
         newStates = 0;
-        for (int i = 0; i < states.size() && !gaveUp; i++) {
+        for (int i = 0; i < states.size() && !aborted; i++) {
             expand(states.get(i), start + i);
         }
     }
@@ -207,45 +210,51 @@ public final class Search<M, V> {
     private void expand(int[] state, int path) {
         for (int node = 0; node < count; node++) {
             if (mayMove(state, node)) {
-                deliver(state, path, node);
-                other(state, path, node);
+                exploreDeliveries(state, path, node);
+                exploreLocalEvents(state, path, node);
             }
         }
     }
 
-    /** Among equal nodes without any event so far, only the first one needs to be tried. */
+    /**
+     * Symmetry reduction: of the nodes that have had no event yet, only the first needs to be
+     * tried.
+     */
     private boolean mayMove(int[] state, int node) {
         return !symmetric || node == 0 || state[node - 1] != first[node - 1];
     }
 
-    private void deliver(int[] state, int path, int node) {
+    private void exploreDeliveries(int[] state, int path, int node) {
         for (int at = ClusterState.firstPacket(count); at < state.length; at++) {
             if (packets.get(state[at]).to().value() == node + 1) {
-                happen(state, path, node, Action.Kind.DELIVERY, state[at]);
+                exploreEvent(state, path, node, Action.Kind.DELIVERY, state[at]);
             }
         }
     }
 
-    private void other(int[] state, int path, int node) {
+    private void exploreLocalEvents(int[] state, int path, int node) {
         NodeState<V> at = nodes.get(state[node]);
         for (int batches = 1; batches <= at.unsyncedBatches; batches++) {
             boolean partly = batches < at.unsyncedBatches;
-            go(state, path, new Step(node, new Action(Action.Kind.SYNC, batches, partly), false));
+            explore(
+                    state,
+                    path,
+                    new Step(node, new Action(Action.Kind.SYNC, batches, partly), false));
         }
         if (!at.leading && may(state, Count.ELECTIONS)) {
-            happen(state, path, node, Action.Kind.ELECTION, 0);
+            exploreEvent(state, path, node, Action.Kind.ELECTION, 0);
         }
         if (may(state, Count.PULSES)) {
-            happen(state, path, node, Action.Kind.PULSE, 0);
+            exploreEvent(state, path, node, Action.Kind.PULSE, 0);
         }
         if (at.leading && may(state, Count.PROPOSALS)) {
             int number = 1 + ClusterState.count(state, count, Count.PROPOSALS);
-            happen(state, path, node, Action.Kind.PROPOSAL, number);
+            exploreEvent(state, path, node, Action.Kind.PROPOSAL, number);
         }
         if (may(state, Count.CRASHES)) {
-            go(state, path, new Step(node, new Action(Action.Kind.CRASH, 0, false), false));
+            explore(state, path, new Step(node, new Action(Action.Kind.CRASH, 0, false), false));
             if (may(state, Count.SLOW_SYNCS)) {
-                go(state, path, new Step(node, new Action(Action.Kind.CRASH, 0, true), false));
+                explore(state, path, new Step(node, new Action(Action.Kind.CRASH, 0, true), false));
             }
         }
     }
@@ -263,30 +272,36 @@ public final class Search<M, V> {
         return ClusterState.count(state, count, what) < max;
     }
 
-    /** Runs an event with a disk that syncs at once, and with a slow one. */
-    private void happen(int[] state, int path, int node, Action.Kind kind, int number) {
+    /**
+     * Tries an event with a disk that syncs at once and, within the bounds, with one that syncs
+     * later.
+     */
+    private void exploreEvent(int[] state, int path, int node, Action.Kind kind, int number) {
         NodeState<V> at = nodes.get(state[node]);
         Action slowly = new Action(kind, number, true);
         if (at.unsyncedBatches > 0) {
-            goAgain(state, path, node, slowly);
+            exploreWithDuplicate(state, path, node, slowly);
             return;
         }
         Action action = new Action(kind, number, false);
-        goAgain(state, path, node, action);
+        exploreWithDuplicate(state, path, node, action);
         if (nodes.after(at, action).wrote && may(state, Count.SLOW_SYNCS)) {
-            goAgain(state, path, node, slowly);
+            exploreWithDuplicate(state, path, node, slowly);
         }
     }
 
-    /** Runs an event; a message once as the last time, and once so that it may arrive again. */
-    private void goAgain(int[] state, int path, int node, Action action) {
-        go(state, path, new Step(node, action, false));
+    /**
+     * Tries an event. A delivery is tried twice: consuming the message, and leaving a duplicate in
+     * flight.
+     */
+    private void exploreWithDuplicate(int[] state, int path, int node, Action action) {
+        explore(state, path, new Step(node, action, false));
         if (action.kind() == Action.Kind.DELIVERY && may(state, Count.REPEATS)) {
-            go(state, path, new Step(node, action, true));
+            explore(state, path, new Step(node, action, true));
         }
     }
 
-    private void go(int[] state, int path, Step step) {
+    private void explore(int[] state, int path, Step step) {
         transitions++;
         try {
             int[] next = after(state, step);
@@ -299,7 +314,7 @@ public final class Search<M, V> {
                 paths.add(path, step.code());
                 frontier.add(next);
             }
-            gaveUp |= visited.size() >= bounds.states();
+            aborted |= visited.size() >= bounds.states();
         } catch (RuleBroken broken) {
             List<Step> all = new ArrayList<>(opening);
             all.addAll(paths.to(path));
@@ -312,7 +327,7 @@ public final class Search<M, V> {
 
     /**
      * The state after a step; the same object if the step does nothing. A message without effect
-     * can just as well arrive later.
+     * stays in flight, since it can just as well arrive later.
      */
     private int[] after(int[] state, Step step) {
         NodeState<V> at = nodes.get(state[step.node()]);

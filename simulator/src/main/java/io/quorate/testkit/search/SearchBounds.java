@@ -10,12 +10,13 @@ package io.quorate.testkit.search;
  * @param steps events in a schedule
  * @param elections how often a node has an election timeout
  * @param pulses how often a short time passes at a node, in which a leader sends heartbeats, and a
- *     node asks for data that it lacks
+ *     node requests data that it lacks
  * @param proposals how many commands clients send to leaders
  * @param crashes how often a node dies, loses data that was not synced, and starts again
  * @param repeats how often a message arrives a second time
  * @param slowSyncs how often a node continues before its disk has synced its last write
- * @param states states after which the search gives up, without having exhausted the bounds
+ * @param states the number of states after which the search aborts, without having exhausted the
+ *     bounds
  */
 public record SearchBounds(
         int nodes,

@@ -17,7 +17,10 @@ import java.util.Map;
 /** Creates the nodes of a searched cluster, and recovers copies of them from their disks. */
 final class SearchedCluster<M, V> {
 
-    /** A node as it would recover, with a number that differs if the result does. */
+    /**
+     * The view of a node after recovery from a disk. Each distinct node and disk has its own
+     * number.
+     */
     record Recovered<V>(int number, V view) {}
 
     private static final Duration TICK = Duration.ofMillis(10);

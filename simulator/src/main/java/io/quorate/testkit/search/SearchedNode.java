@@ -6,7 +6,7 @@ import io.quorate.runtime.ProtocolCore;
 import java.util.List;
 
 /**
- * A node of a searched cluster, for a protocol to move.
+ * A node of a searched cluster, to which a {@link SearchedProtocol} passes inputs.
  *
  * @param <M> its messages
  */

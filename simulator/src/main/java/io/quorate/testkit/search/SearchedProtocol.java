@@ -12,8 +12,8 @@ import java.util.List;
  * protocols: a position is decided once, so is a command, an epoch has one leader, and a core never
  * fails.
  *
- * <p>Rules see nodes as views. To compare different nodes, or the present with the past, they note
- * {@link Facts}.
+ * <p>Rules see nodes as views. To compare different nodes, or the present with the past, they
+ * record {@link Facts}.
  *
  * @param <M> its messages
  * @param <V> the view of a node for rules: immutable, with {@code equals}, and without a reference
@@ -27,7 +27,7 @@ public interface SearchedProtocol<M, V> extends CoreFactory<M> {
     V view(ProtocolCore<M> core);
 
     /**
-     * Checks a node after a step, and notes facts about it.
+     * Checks a node after a step, and records facts about it.
      *
      * @return {@code facts}, with the new ones
      * @throws RuleBroken if a rule does not hold
@@ -35,10 +35,11 @@ public interface SearchedProtocol<M, V> extends CoreFactory<M> {
     Facts check(NodeId node, V view, Facts facts);
 
     /**
-     * Checks that the sender of a message still knows its content if it dies at this moment.
+     * Checks that a message relies only on durable state, so that its sender would not contradict
+     * it after a crash at this moment.
      *
      * @param recovered the sender as it would recover
-     * @throws RuleBroken if it would not know it
+     * @throws RuleBroken if the message relies on state that is not durable
      */
     void checkSent(NodeId from, NodeId to, M message, V recovered);
 
@@ -51,13 +52,14 @@ public interface SearchedProtocol<M, V> extends CoreFactory<M> {
     void checkDurable(List<V> recovered, Facts facts);
 
     /**
-     * The node, which does not lead, has an election timeout. If it first asks the others whether
-     * it may stand for election, they agree.
+     * Triggers an election timeout at a node that does not lead. If the node first asks whether it
+     * could win (pre-vote), this method grants that.
      */
     void timeOut(SearchedNode<M> node);
 
     /**
-     * A short time passes, in which a leader sends heartbeats, too short for an election timeout.
+     * Lets a short time pass: enough for a leader to send heartbeats, but less than an election
+     * timeout.
      */
     default void pulse(SearchedNode<M> node) {
         node.take(new Input.Tick<>());

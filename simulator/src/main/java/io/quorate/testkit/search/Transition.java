@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 final class Transition<V> {
 
     /**
-     * The parts that rules check.
+     * The results of the event that rules check.
      *
      * @param views the views of the node, one after the other
      * @param decisions its decisions
@@ -28,10 +28,10 @@ final class Transition<V> {
 
     final Seen<V> seen;
 
-    /** The rule that this node broke, whatever the others do. */
+    /** The rule that this event broke regardless of the other nodes; null if there is none. */
     final @Nullable String broken;
 
-    /** The numbers of the facts before and after. */
+    /** A cache from the number of the facts before this transition to their number after it. */
     final Map<Integer, Integer> factsAfter = new HashMap<>();
 
     private Transition(int next, int[] sent, boolean wrote, Seen<V> seen, @Nullable String broken) {

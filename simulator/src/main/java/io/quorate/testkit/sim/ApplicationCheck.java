@@ -58,7 +58,7 @@ final class ApplicationCheck {
         return Oracle.command(operation, 0).concat(application.command(random, nowMillis));
     }
 
-    /** The state machine for one life of a node. */
+    /** Creates the application's state machine for one process, from its durable state. */
     Replica replica(NodeId node, Image durable) {
         Replica replica = new Replica(node);
         replica.restore(durable);

@@ -68,10 +68,10 @@ final class ChangingEngines implements EngineExtension {
 
     @Override
     public ConsensusEngine create(
-            SimProcess life, EngineContext context, SimLanes unused, SimRandom ofProcess) {
+            SimProcess process, EngineContext context, SimLanes unused, SimRandom ofProcess) {
         SimRandom streams = ofProcess.split("changes");
         int[] created = {0};
-        Supplier<SimLanes> lanes = () -> new SimLanes(life, world, streams.split(created[0]++));
+        Supplier<SimLanes> lanes = () -> new SimLanes(process, world, streams.split(created[0]++));
         List<EngineProvider> providers = new ArrayList<>();
         for (EngineChanges.Kind kind : changes.kinds().values()) {
             providers.add(new Simulated(kind.provider(), kind.simulation(), lanes));
@@ -81,24 +81,24 @@ final class ChangingEngines implements EngineExtension {
                         context,
                         changes.first(),
                         new Engines(providers, name -> Map.of()),
-                        new SimLanes(life, world, streams.split("lanes")));
-        engine.addListener(event -> onEvent(life, engine, event));
+                        new SimLanes(process, world, streams.split("lanes")));
+        engine.addListener(event -> onEvent(process, engine, event));
         return engine;
     }
 
-    private void onEvent(SimProcess life, SwitchableEngine engine, EngineEvent event) {
-        if (life.isDead()) {
+    private void onEvent(SimProcess process, SwitchableEngine engine, EngineEvent event) {
+        if (process.isDead()) {
             return;
         }
         if (event.kind() == EngineEvent.Kind.PROTOCOL) {
             String firstWord = event.detail().replaceAll("[ ,:].*", "");
             changes.count(firstWord);
-            life.say(event.detail() + " at ", event.position());
+            process.log(event.detail() + " at ", event.position());
             if (firstWord.equals("served")) {
                 engine.generation().ifPresent(this::checkMembers);
             }
         }
-        cluster.nemesis().engineChanges(life, event);
+        cluster.nemesis().onEngineEvent(process, event);
     }
 
     /** A generation must begin with the members that were confirmed last before it. */
@@ -171,7 +171,7 @@ final class ChangingEngines implements EngineExtension {
         world.timeline.after(
                 random.exponential(MEAN_INTERVAL_NANOS),
                 () -> {
-                    if (!cluster.isCalm()) {
+                    if (!cluster.haveFaultsStopped()) {
                         requestChange();
                         start();
                     }
@@ -189,7 +189,7 @@ final class ChangingEngines implements EngineExtension {
             if (engine == null) {
                 stopped.add(node.id());
             } else if (engine.status().leading()) {
-                leaders.add(Objects.requireNonNull(node.life()));
+                leaders.add(Objects.requireNonNull(node.process()));
             }
         }
         if (leaders.isEmpty()) {
@@ -204,7 +204,7 @@ final class ChangingEngines implements EngineExtension {
         }
         stopped.removeIf(node -> !engine.status().membership().contains(node));
         EngineChange change = EngineChange.to(next).without(leavesOutStopped ? stopped : Set.of());
-        at.say("is asked for engine " + next + "; members left out: ", change.without().size());
+        at.log("is asked for engine " + next + "; members left out: ", change.without().size());
         changes.count("asked");
         at.run(
                 () ->
@@ -227,7 +227,7 @@ final class ChangingEngines implements EngineExtension {
             changes.count("changed");
         } else if (cause instanceof ConsensusException known) {
             changes.count("failed with " + known.error().getClass().getSimpleName());
-            at.node().say("did not change its engine: " + known.getMessage());
+            at.node().log("did not change its engine: " + known.getMessage());
         } else {
             world.fail(
                     "node " + at.id() + " failed an engine change with an unexpected exception",

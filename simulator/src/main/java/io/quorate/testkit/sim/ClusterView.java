@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * All cores of a simulated cluster at one moment, for rules between them.
+ * All cores of a simulated cluster at one moment, for invariants that span several nodes.
  *
  * @param <M> their messages
  */

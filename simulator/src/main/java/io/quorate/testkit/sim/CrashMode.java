@@ -15,7 +15,7 @@ public enum CrashMode {
     /** As {@link #KEEP_SECTORS}, but lost sectors may contain garbage. */
     LEAVE_GARBAGE;
 
-    /** For people: {@code lose all}. */
+    /** The name as readable text, such as {@code lose all}. */
     String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }

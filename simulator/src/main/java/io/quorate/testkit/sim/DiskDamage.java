@@ -17,21 +17,21 @@ import java.util.UUID;
 import java.util.function.Predicate;
 
 /**
- * Damages the disks of nodes that repair them, and judges the repairs.
+ * Damages the disks of nodes that repair them, and checks the outcome of each repair.
  *
  * <p>Some damage cannot be repaired: that to both copies of a file, to the end of a log after a
- * crash, or to every copy of a command. The node must then stay out. So that the world can go on,
- * it gets its undamaged disk back, which is safe while it has not run. Any other node that stays
- * out breaks a rule.
+ * crash, or to every copy of a command. The node must then refuse to start. So that the run can
+ * continue, it gets its undamaged disk back, which is safe because it has not run since. A node
+ * that refuses any other damage breaks a rule.
  */
 final class DiskDamage implements RepairExtension {
 
-    private static final long LOOK_NANOS = 3_000_000_000L;
+    private static final long REPAIR_TIMEOUT_NANOS = 3_000_000_000L;
 
     /**
      * A disk before its damage.
      *
-     * @param isRepairable whether the node can know all that it has lost
+     * @param isRepairable whether the node can determine everything that it has lost
      * @param epoch the newest epoch that is certainly on the disk
      */
     private record Before(
@@ -48,9 +48,9 @@ final class DiskDamage implements RepairExtension {
     private final Map<NodeId, Before> damaged = new TreeMap<>();
 
     /** The nodes whose disks may have damage that nothing has found yet. */
-    private final Set<NodeId> worn = new TreeSet<>();
+    private final Set<NodeId> silentlyDamaged = new TreeSet<>();
 
-    private long calmNanos;
+    private long faultsStoppedNanos;
     private boolean areAllDamaged;
 
     DiskDamage(SimCluster cluster, LogFormat format) {
@@ -66,12 +66,12 @@ final class DiskDamage implements RepairExtension {
 
     @Override
     public void start() {
-        if (isOn() && !cluster.isCalm()) {
+        if (isOn() && !cluster.haveFaultsStopped()) {
             world.timeline.after(
                     random.exponential(world.swarm.crashEveryNanos),
                     () -> {
-                        if (!cluster.isCalm()) {
-                            strike(cluster.node(random.below(cluster.size())));
+                        if (!cluster.haveFaultsStopped()) {
+                            damageOne(cluster.node(random.below(cluster.size())));
                         }
                         start();
                     });
@@ -79,23 +79,26 @@ final class DiskDamage implements RepairExtension {
     }
 
     @Override
-    public void onCalm() {
-        calmNanos = world.timeline.now();
+    public void onFaultsStopped() {
+        faultsStoppedNanos = world.timeline.now();
     }
 
     private boolean isLast(SimNode node) {
         return node.index() == cluster.size() - 1;
     }
 
-    /** Only the last node may be lost, so only it gets damage that cannot be undone or noticed. */
-    private void strike(SimNode node) {
-        SimProcess life = node.life();
+    /**
+     * Damages one node's disk. Only the last node may stay down for good, so only it gets damage
+     * that may go unnoticed and cannot be undone.
+     */
+    private void damageOne(SimNode node) {
+        SimProcess process = node.process();
         boolean runs = node.engine() != null;
         if (node.isLost()) {
             return;
         }
         if (isLast(node) && runs && random.chance(0.5)) {
-            worn.add(node.id());
+            silentlyDamaged.add(node.id());
             harm(
                     node,
                     name -> !name.matches(".*[.]tmp|reception.*|copy-of-note.*"),
@@ -103,26 +106,30 @@ final class DiskDamage implements RepairExtension {
                     Harm.LOSS);
         } else if (runs && random.chance(0.7)) {
             stopAndHarm(node, true);
-        } else if (life == null || runs) {
+        } else if (process == null || runs) {
             crashAndHarm(node);
         }
     }
 
-    /** After a regular stop, damage to anything but the redundancy itself is repairable. */
+    /**
+     * Stops a node cleanly and damages its files. The redundant copies are spared, so the damage is
+     * repairable.
+     */
     private void stopAndHarm(SimNode node, boolean losesData) {
-        SimProcess life = Objects.requireNonNull(node.life());
-        long epoch = Objects.requireNonNull(life.engineInUse()).status().epoch();
-        node.calm();
-        life.stop();
-        node.makeDurable(life.machineState());
-        boolean isSound = !worn.contains(node.id()) && (!cluster.disksFail() || areAllDamaged);
+        SimProcess process = Objects.requireNonNull(node.process());
+        long epoch = Objects.requireNonNull(process.engineInUse()).status().epoch();
+        node.stopFaults();
+        process.stop();
+        node.makeDurable(process.machineState());
+        boolean isRepairable =
+                !silentlyDamaged.contains(node.id()) && (!cluster.disksFail() || areAllDamaged);
         damaged.put(
                 node.id(),
                 new Before(
                         node.disk().image(),
                         node.durable(),
-                        isSound,
-                        isSound && !cluster.engines().isChanging() ? epoch : 0));
+                        isRepairable,
+                        isRepairable && !cluster.engines().isChanging() ? epoch : 0));
         if (losesData) {
             harm(node, name -> name.endsWith(".wal"), Harm.values());
             harm(node, name -> name.endsWith(".wal"), Harm.values());
@@ -132,11 +139,11 @@ final class DiskDamage implements RepairExtension {
                 name ->
                         name.matches("manifest|note-[0-9]+|snapshot-[0-9a-f-]+")
                                 && (!name.startsWith("snapshot")
-                                        || (isSound && !hasLostHeaderCopy(node, name))),
+                                        || (isRepairable && !hasLostHeaderCopy(node, name))),
                 Harm.values());
         if (losesData && random.chance(0.3)) {
             world.stats.count(Metric.STATES_LOST);
-            node.say("loses its state");
+            node.log("loses its state");
             node.setState(MachineState.EMPTY);
         }
     }
@@ -148,12 +155,13 @@ final class DiskDamage implements RepairExtension {
     }
 
     /**
-     * A lost file is always noticed. A flipped bit in the last batch may look like a torn write.
+     * Crashes a node and deletes some of its files, which it always notices. Only the last node
+     * also gets a flipped bit, since one in the last batch looks like a torn write.
      */
     private void crashAndHarm(SimNode node) {
-        SimProcess life = node.life();
-        if (life != null) {
-            life.die(node.drawCrashMode());
+        SimProcess process = node.process();
+        if (process != null) {
+            process.die(node.drawCrashMode());
         }
         Before first =
                 damaged.getOrDefault(
@@ -164,7 +172,7 @@ final class DiskDamage implements RepairExtension {
             harm(node, name -> name.startsWith("outline"), Harm.values());
         }
         if (isLast(node)) {
-            worn.add(node.id());
+            silentlyDamaged.add(node.id());
             harm(node, name -> true, Harm.FLIP);
         }
     }
@@ -182,8 +190,8 @@ final class DiskDamage implements RepairExtension {
         }
         String name = names.get(random.below(names.size()));
         Harm kind = kinds[random.below(kinds.length)];
-        node.damaged();
-        node.say("suffers " + kind + " of '" + name + "'");
+        node.markDamaged();
+        node.log("suffers " + kind + " of '" + name + "'");
         if (kind == Harm.LOSS) {
             node.disk().lose(name);
         } else {
@@ -192,7 +200,7 @@ final class DiskDamage implements RepairExtension {
     }
 
     /**
-     * Damages all nodes of a cluster that agrees. One of them keeps its log and its state.
+     * Damages all nodes after they have converged. One node keeps its log and its state.
      *
      * @return false if this world has no such damage
      */
@@ -203,30 +211,30 @@ final class DiskDamage implements RepairExtension {
         }
         world.stats.count(Metric.MAJORITIES_DAMAGED);
         areAllDamaged = true;
-        onCalm();
-        int keeper = random.below(cluster.size() - 1);
+        onFaultsStopped();
+        int intact = random.below(cluster.size() - 1);
 
         for (int i = 0; i < cluster.size(); i++) {
             if (!cluster.node(i).isLost()) {
-                stopAndHarm(cluster.node(i), i != keeper);
+                stopAndHarm(cluster.node(i), i != intact);
             }
         }
         return true;
     }
 
-    /** This class damages the disks itself. */
+    /** Does nothing: this class chooses the damage itself. */
     @Override
     public void flipBit(SimNode node) {}
 
     @Override
     public boolean covers(SimNode node) {
-        return node.isRotten();
+        return node.isDamaged();
     }
 
     @Override
-    public Storage open(SimProcess life, StorageContext context, SimLanes lanes, UUID opening) {
-        SimRepair repair = new SimRepair(cluster, life, format);
-        repairs.put(life.id(), repair);
+    public Storage open(SimProcess process, StorageContext context, SimLanes lanes, UUID opening) {
+        SimRepair repair = new SimRepair(cluster, process, format);
+        repairs.put(process.id(), repair);
         return repair.open(context, lanes, opening);
     }
 
@@ -235,36 +243,36 @@ final class DiskDamage implements RepairExtension {
     }
 
     @Override
-    public void onStopping(SimProcess life) {
-        repairOf(life.id()).close();
+    public void onStopping(SimProcess process) {
+        repairOf(process.id()).close();
     }
 
     @Override
-    public long awaitedPosition(SimProcess life) {
-        return repairOf(life.id()).awaitedPosition();
+    public long awaitedPosition(SimProcess process) {
+        return repairOf(process.id()).awaitedPosition();
     }
 
     /** In worlds with crashes, the process may die at any write of the repair. */
     @Override
-    public void repair(SimProcess life, ConsensusError.Corrupt damage) {
+    public void repair(SimProcess process, ConsensusError.Corrupt damage) {
         if (world.swarm.has(Fault.CRASH) && random.chance(0.4)) {
-            life.dieAtEffect(1 + random.below(48), true);
+            process.dieAtEffect(1 + random.below(48), true);
         }
-        repairOf(life.id()).begin(damage);
+        repairOf(process.id()).begin(damage);
     }
 
     @Override
-    public void onEngineStarted(SimProcess life, ConsensusEngine engine) {
-        Before before = damaged.remove(life.id());
+    public void onEngineStarted(SimProcess process, ConsensusEngine engine) {
+        Before before = damaged.remove(process.id());
         if (before != null && engine.status().epoch() < before.epoch) {
             world.fail(
                     "node "
-                            + life.id()
+                            + process.id()
                             + " has forgotten epoch "
                             + before.epoch
                             + " in its repair");
         }
-        repairOf(life.id()).startScrubbing(engine);
+        repairOf(process.id()).startScrubbing(engine);
     }
 
     @Override
@@ -273,53 +281,53 @@ final class DiskDamage implements RepairExtension {
         if (before != null && before.isRepairable) {
             world.fail("node " + node.id() + " refuses damage that it can repair: " + why);
         }
-        giveUp(node, why);
+        abortRepair(node, why);
     }
 
-    private void giveUp(SimNode node, String why) {
-        SimProcess life = node.life();
-        if (life != null) {
-            life.end(CrashMode.KEEP_ALL);
+    private void abortRepair(SimNode node, String why) {
+        SimProcess process = node.process();
+        if (process != null) {
+            process.end(CrashMode.KEEP_ALL);
         }
         if (damaged.containsKey(node.id())) {
             undoDamage(node);
-        } else if (worn.contains(node.id())) {
+        } else if (silentlyDamaged.contains(node.id())) {
             node.lose(why);
         } else {
-            world.fail("node " + node.id() + " stays out without new damage: " + why);
+            world.fail("node " + node.id() + " refuses to start without new damage: " + why);
         }
     }
 
-    /** Gives a node that is down its disk back, if it has not run since the damage. */
+    /** Restores the undamaged disk of a node that is down, if it has not run since the damage. */
     @Override
     public void undoDamage(SimNode node) {
         Before before = damaged.remove(node.id());
         if (before != null) {
-            node.say("gets its undamaged disk back");
+            node.log("gets its undamaged disk back");
             node.disk().restore(before.image);
             node.setState(before.state);
         }
     }
 
-    /** Ends the wait of a node for data that no peer can give. Called while the world is calm. */
+    /** Aborts the repair of a node that waits for data that no peer can serve. */
     @Override
     public void whileConverging() {
-        if (!isOn() || world.timeline.now() - calmNanos < LOOK_NANOS) {
+        if (!isOn() || world.timeline.now() - faultsStoppedNanos < REPAIR_TIMEOUT_NANOS) {
             return;
         }
         for (SimNode node : cluster.nodes()) {
-            SimProcess life = node.life();
-            long awaited = life == null ? 0 : awaitedPosition(life);
-            if (awaited > 0 && !canBeHelped(node, awaited)) {
-                giveUp(node, "no peer has position " + awaited);
-                onCalm();
+            SimProcess process = node.process();
+            long awaited = process == null ? 0 : awaitedPosition(process);
+            if (awaited > 0 && !canPeerServe(node, awaited)) {
+                abortRepair(node, "no peer has position " + awaited);
+                onFaultsStopped();
                 return;
             }
         }
     }
 
     /** A peer can help if it runs the same generation, and leads or has applied the position. */
-    private boolean canBeHelped(SimNode node, long awaited) {
+    private boolean canPeerServe(SimNode node, long awaited) {
         for (SimNode peer : cluster.nodes()) {
             ConsensusEngine engine = peer.engine();
             if (engine != null && repairOf(peer.id()).logs().equals(repairOf(node.id()).logs())) {

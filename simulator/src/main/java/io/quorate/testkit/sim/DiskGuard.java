@@ -2,7 +2,7 @@ package io.quorate.testkit.sim;
 
 import java.io.IOException;
 
-/** Is called before every call to a {@link SimDisk}. */
+/** A hook that runs before every call to a {@link SimDisk}. */
 @FunctionalInterface
 public interface DiskGuard {
 

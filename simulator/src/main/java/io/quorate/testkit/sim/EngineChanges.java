@@ -5,12 +5,15 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Engines that take each other's place in simulated worlds, and the operator who changes them. One
- * instance counts what happened in all its worlds.
+ * The engines that a simulation changes between; see {@link Simulation#changing}. One instance
+ * counts the events of all the worlds that use it.
  */
 public final class EngineChanges {
 
-    /** An engine that can be simulated, with the provider that knows how its groups begin. */
+    /**
+     * An engine's simulation, and its real provider, which writes the first records of a new
+     * generation.
+     */
     record Kind(EngineProvider provider, Simulation<?> simulation) {}
 
     private final TreeMap<String, Kind> kinds = new TreeMap<>();
@@ -24,13 +27,13 @@ public final class EngineChanges {
         this.first = first;
     }
 
-    /** Adds an engine with the cores of a simulation. */
+    /** Adds an engine, which runs the cores of {@code simulation}. */
     public EngineChanges and(EngineProvider provider, Simulation<?> simulation) {
         kinds.put(provider.name(), new Kind(provider, simulation));
         return this;
     }
 
-    /** How often each thing happened: generations begun, nodes that joined later, and so on. */
+    /** How often each kind of event occurred, such as requested, completed and failed changes. */
     public Map<String, Integer> counts() {
         return counts;
     }

@@ -16,7 +16,7 @@ interface EngineExtension {
 
     /** Creates the engine of a process that boots. */
     ConsensusEngine create(
-            SimProcess life, EngineContext context, SimLanes lanes, SimRandom random);
+            SimProcess process, EngineContext context, SimLanes lanes, SimRandom random);
 
     /**
      * Whether engines change. Cores are then not observed, and the oracle learns decisions from the

@@ -7,7 +7,7 @@ import java.util.Set;
 public enum Fault {
     /** Messages are lost. */
     LOSS,
-    /** Some messages take far longer than others, and overtake. */
+    /** Some messages take far longer than others, so later ones overtake them. */
     DELAY,
     /** Messages arrive twice. */
     DUPLICATION,
@@ -36,13 +36,13 @@ public enum Fault {
     /** One node's disk is replaced by an empty one, or by an old copy of itself. */
     AMNESIA,
     /**
-     * Storages hide that their disks were replaced. Together with {@link #AMNESIA} no protocol
-     * survives that, so it is only injected on request.
+     * A storage has the same id at every boot, so peers cannot detect that its disk was replaced.
+     * No protocol survives this together with {@link #AMNESIA}, so it is only injected on request.
      */
     DISGUISE,
     /**
-     * Each sync takes as long as nodes wait for a leader. Several nodes may then never agree on
-     * one, so it is only injected on request.
+     * Each sync takes as long as an election timeout. Several nodes may then never agree on a
+     * leader, so this fault is only injected on request.
      */
     SLOW_DISK;
 

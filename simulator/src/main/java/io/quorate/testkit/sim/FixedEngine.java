@@ -23,14 +23,14 @@ final class FixedEngine<M> implements EngineExtension {
 
     @Override
     public ConsensusEngine create(
-            SimProcess life, EngineContext context, SimLanes lanes, SimRandom random) {
+            SimProcess process, EngineContext context, SimLanes lanes, SimRandom random) {
         return simulation.engine(
-                SimCluster.PROVIDER.name(), core -> observe(core, life), context, lanes);
+                SimCluster.PROVIDER.name(), core -> observe(core, process), context, lanes);
     }
 
-    private ProtocolCore<M> observe(ProtocolCore<M> core, SimProcess life) {
-        view.set(life.id(), Optional.of(core));
-        return new ObservedCore<>(core, cluster, life, () -> checkInvariant(life.id()));
+    private ProtocolCore<M> observe(ProtocolCore<M> core, SimProcess process) {
+        view.set(process.id(), Optional.of(core));
+        return new ObservedCore<>(core, cluster, process, () -> checkInvariant(process.id()));
     }
 
     private void checkInvariant(NodeId stepped) {

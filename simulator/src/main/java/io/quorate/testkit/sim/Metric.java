@@ -2,7 +2,7 @@ package io.quorate.testkit.sim;
 
 import java.util.Locale;
 
-/** The figures that a simulation counts. */
+/** The events that a simulation counts. */
 public enum Metric {
     EVENTS,
     STEPS,
@@ -56,7 +56,7 @@ public enum Metric {
     REPAIRS_WITH_SNAPSHOT,
     MAJORITIES_DAMAGED;
 
-    /** For people: {@code messages sent}. */
+    /** The name as readable text, such as {@code messages sent}. */
     public String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }

@@ -14,7 +14,7 @@ final class Nemesis {
     private final SimCluster cluster;
     private final Swarm swarm;
     private final SimRandom changes;
-    private boolean over;
+    private boolean stopped;
 
     Nemesis(World world, SimCluster cluster) {
         this.world = world;
@@ -30,35 +30,38 @@ final class Nemesis {
         every("partition", Fault.PARTITION, swarm.partitionEveryNanos, this::partition);
         every("cutOneWay", Fault.ONE_WAY_CUT, swarm.partitionEveryNanos, this::cutOneWay);
         every("clog", Fault.CLOG, swarm.partitionEveryNanos, this::clog);
-        every("amnesia", Fault.AMNESIA, 4 * swarm.crashEveryNanos, this::forget);
+        every("amnesia", Fault.AMNESIA, 4 * swarm.crashEveryNanos, this::replaceDisk);
         every("pause", Fault.PAUSE, swarm.pauseEveryNanos, this::pause);
-        every("troubleDisk", Fault.DISK_ERROR, swarm.diskErrorEveryNanos, this::troubleDisk);
-        every("rot", Fault.BIT_ROT, 4 * swarm.crashEveryNanos, this::rot);
+        every("troubleDisk", Fault.DISK_ERROR, swarm.diskErrorEveryNanos, this::injectDiskErrors);
+        every("rot", Fault.BIT_ROT, 4 * swarm.crashEveryNanos, this::flipBit);
     }
 
     /** Injects no more faults. */
-    void stopHarm() {
-        over = true;
+    void stopFaults() {
+        stopped = true;
     }
 
-    /** Crashes around a change of roles find the most bugs. */
-    void roleChanges(SimProcess life, EngineEvent.Kind kind) {
+    /**
+     * May schedule a crash shortly after a change of role or leader, where crashes find the most
+     * bugs.
+     */
+    void onCoreEvent(SimProcess process, EngineEvent.Kind kind) {
         boolean change =
                 kind == EngineEvent.Kind.ROLE_CHANGED || kind == EngineEvent.Kind.LEADER_CHANGED;
-        boolean dies = changes.chance(swarm.deathAtChange);
+        boolean dies = changes.chance(swarm.crashAtChange);
         int effects = 1 + changes.below(8);
-        if (change && dies && swarm.has(Fault.CRASH) && !over) {
-            life.dieAtEffect(effects, false);
+        if (change && dies && swarm.has(Fault.CRASH) && !stopped) {
+            process.dieAtEffect(effects, false);
         }
     }
 
-    /** Each step of a change of engines is followed by a crash in some worlds. */
-    void engineChanges(SimProcess life, EngineEvent event) {
+    /** May schedule a crash shortly after a step of an engine change. */
+    void onEngineEvent(SimProcess process, EngineEvent event) {
         boolean isStep = event.kind() == EngineEvent.Kind.PROTOCOL;
-        boolean dies = changes.chance(2 * swarm.deathAtChange);
+        boolean dies = changes.chance(2 * swarm.crashAtChange);
         int effects = 1 + changes.below(1 << changes.below(EFFECTS_MAX_LOG2 + 1));
-        if (isStep && dies && swarm.has(Fault.CRASH) && !over) {
-            life.dieAtEffect(effects, false);
+        if (isStep && dies && swarm.has(Fault.CRASH) && !stopped) {
+            process.dieAtEffect(effects, false);
         }
     }
 
@@ -77,7 +80,7 @@ final class Nemesis {
         world.timeline.after(
                 random.exponential(meanNanos),
                 () -> {
-                    if (over) {
+                    if (stopped) {
                         return;
                     }
                     harm.to(cluster.node(random.below(cluster.size())), random);
@@ -89,33 +92,33 @@ final class Nemesis {
         boolean betweenEffects = random.chance(swarm.crashBetweenEffects);
         boolean atDisk = random.chance(0.5);
         int effects = 1 + random.below(1 << random.below(EFFECTS_MAX_LOG2 + 1));
-        SimProcess life = node.life();
-        if (life == null) {
+        SimProcess process = node.process();
+        if (process == null) {
             return;
         }
-        world.trace.note(What.FAULT, node.index(), 2, effects);
+        world.trace.record(What.FAULT, node.index(), 2, effects);
         if (betweenEffects) {
-            life.dieAtEffect(atDisk ? 1 + effects / 4 : effects, atDisk);
+            process.dieAtEffect(atDisk ? 1 + effects / 4 : effects, atDisk);
         } else {
-            node.say("dies");
-            life.die(node.drawCrashMode());
+            node.log("dies");
+            process.die(node.drawCrashMode());
         }
     }
 
     private void stop(SimNode node, SimRandom random) {
-        SimProcess life = node.life();
-        if (life != null && life.engineInUse() != null) {
-            world.trace.note(What.FAULT, node.index(), 3, 0);
-            life.stop();
+        SimProcess process = node.process();
+        if (process != null && process.engineInUse() != null) {
+            world.trace.record(What.FAULT, node.index(), 3, 0);
+            process.stop();
         }
     }
 
     private void crashAll(SimNode unused, SimRandom random) {
         for (int i = 0; i < cluster.size(); i++) {
-            SimProcess life = cluster.node(i).life();
-            if (life != null) {
-                world.trace.note(What.FAULT, i, 4, 0);
-                life.die(cluster.node(i).drawCrashMode());
+            SimProcess process = cluster.node(i).process();
+            if (process != null) {
+                world.trace.record(What.FAULT, i, 4, 0);
+                process.die(cluster.node(i).drawCrashMode());
             }
         }
     }
@@ -124,7 +127,7 @@ final class Nemesis {
         node.pauseUntil(world.timeline.now() + random.exponential(swarm.pauseNanos));
     }
 
-    private void troubleDisk(SimNode node, SimRandom random) {
+    private void injectDiskErrors(SimNode node, SimRandom random) {
         node.disk().failAtRandom(swarm.diskFaults);
         world.timeline.after(
                 random.exponential(swarm.diskErrorEveryNanos / 2),
@@ -132,7 +135,7 @@ final class Nemesis {
     }
 
     /** Bits flip on one node at most, so a majority keeps a good copy of all data. */
-    private void rot(SimNode node, SimRandom random) {
+    private void flipBit(SimNode node, SimRandom random) {
         SimNode victim = cluster.node(cluster.size() - 1);
         if (cluster.size() > 2 && !victim.isUp()) {
             cluster.repairs().flipBit(victim);
@@ -172,7 +175,10 @@ final class Nemesis {
         return Math.min(apart, nodes - apart) > reach;
     }
 
-    /** Clogs some nodes one after the other, and releases them in another order. */
+    /**
+     * Holds back the messages of some nodes, one node after the other, and releases them in another
+     * order.
+     */
     private void clog(SimNode unused, SimRandom random) {
         long spread = swarm.partitionEveryNanos / 2;
         for (int i = 0; i < cluster.size(); i++) {
@@ -181,7 +187,7 @@ final class Nemesis {
             long from = random.exponential(spread / 4);
             long until = spread + random.exponential(spread / 4);
             if (chosen) {
-                world.timeline.after(from, () -> setClogged(victim, !over));
+                world.timeline.after(from, () -> setClogged(victim, !stopped));
                 world.timeline.after(from + until, () -> setClogged(victim, false));
             }
         }
@@ -191,25 +197,27 @@ final class Nemesis {
         if (clogged) {
             world.stats.count(Metric.CLOGS);
         }
-        world.trace.note(What.FAULT, victim, 6, clogged ? 1 : 0);
-        world.trace.say(victim, clogged ? "is clogged" : "is not clogged any more");
+        world.trace.record(What.FAULT, victim, 6, clogged ? 1 : 0);
+        world.trace.log(victim, clogged ? "is clogged" : "is not clogged any more");
         cluster.network().clog(victim, clogged);
     }
 
-    /** Hits only the last node: the others are a majority that knows everything. */
-    private void forget(SimNode unused, SimRandom random) {
+    /**
+     * Replaces a disk. Only the last node is hit, so the others remain a majority with all data.
+     */
+    private void replaceDisk(SimNode unused, SimRandom random) {
         SimNode victim = cluster.node(cluster.size() - 1);
         boolean wipes = random.chance(0.5);
-        SimProcess life = victim.life();
+        SimProcess process = victim.process();
         if (cluster.size() < 3) {
             return;
         }
-        if (life != null) {
-            life.die(CrashMode.KEEP_ALL);
+        if (process != null) {
+            process.die(CrashMode.KEEP_ALL);
         }
-        world.trace.note(What.FAULT, victim.index(), 7, wipes ? 1 : 0);
+        world.trace.record(What.FAULT, victim.index(), 7, wipes ? 1 : 0);
         cluster.repairs().undoDamage(victim);
-        victim.forget(wipes);
+        victim.replaceDisk(wipes);
     }
 
     private void cutOneWay(SimNode node, SimRandom random) {
@@ -228,10 +236,10 @@ final class Nemesis {
     private void cut(List<int[]> links, SimRandom random) {
         SimNetwork network = cluster.network();
         for (int[] link : links) {
-            world.trace.note(What.FAULT, link[0], 5, link[1]);
+            world.trace.record(What.FAULT, link[0], 5, link[1]);
             network.cut(link[0], link[1], true);
-            if (world.trace.isTold()) {
-                world.trace.say(link[0], "cannot reach n" + (link[1] + 1));
+            if (world.trace.isEnabled()) {
+                world.trace.log(link[0], "cannot reach n" + (link[1] + 1));
             }
         }
         world.timeline.after(

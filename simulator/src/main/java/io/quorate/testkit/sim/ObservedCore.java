@@ -25,7 +25,7 @@ final class ObservedCore<M> implements ProtocolCore<M> {
     private final ProtocolCore<M> core;
     private final SimCluster cluster;
     private final World world;
-    private final SimProcess life;
+    private final SimProcess process;
     private final SimNode node;
     private final Runnable afterStep;
     private long decided;
@@ -35,12 +35,12 @@ final class ObservedCore<M> implements ProtocolCore<M> {
     /**
      * @param afterStep runs after each step, before its effects take place
      */
-    ObservedCore(ProtocolCore<M> core, SimCluster cluster, SimProcess life, Runnable afterStep) {
+    ObservedCore(ProtocolCore<M> core, SimCluster cluster, SimProcess process, Runnable afterStep) {
         this.core = core;
         this.cluster = cluster;
         this.world = cluster.world();
-        this.life = life;
-        this.node = life.node();
+        this.process = process;
+        this.node = process.node();
         this.afterStep = afterStep;
     }
 
@@ -57,7 +57,7 @@ final class ObservedCore<M> implements ProtocolCore<M> {
     @Override
     public void start(long applied, Effects<M> effects) {
         decided = applied;
-        long state = life.machineState().position();
+        long state = process.machineState().position();
         if (applied != state) {
             world.fail("node " + node.id() + " starts at " + applied + " with a state of " + state);
         }
@@ -70,8 +70,8 @@ final class ObservedCore<M> implements ProtocolCore<M> {
         if (input instanceof Input.SnapshotInstalled<M> installed) {
             decided = Math.max(decided, installed.snapshot().position());
         }
-        if (world.trace.isTold() && !(input instanceof Input.Tick)) {
-            node.say("takes " + shorten(input));
+        if (world.trace.isEnabled() && !(input instanceof Input.Tick)) {
+            node.log("takes " + shorten(input));
         }
         try {
             core.step(input, new Observed(effects));
@@ -251,8 +251,8 @@ final class ObservedCore<M> implements ProtocolCore<M> {
         }
 
         private void trace(String verb, NodeId to, M message) {
-            if (world.trace.isTold()) {
-                node.say(verb + to + " " + shorten(message));
+            if (world.trace.isEnabled()) {
+                node.log(verb + to + " " + shorten(message));
             }
         }
 
@@ -271,7 +271,7 @@ final class ObservedCore<M> implements ProtocolCore<M> {
         }
 
         private void checkIsNext(long position) {
-            life.say("decides ", position);
+            process.log("decides ", position);
             if (position != decided + 1) {
                 world.fail("node " + node.id() + " decides " + position + " after " + decided);
             }
@@ -281,9 +281,9 @@ final class ObservedCore<M> implements ProtocolCore<M> {
         @Override
         public void event(EngineEvent.Kind kind, long position, String detail) {
             isStatusCheckDue = true;
-            cluster.nemesis().roleChanges(life, kind);
-            if (world.trace.isTold()) {
-                node.say(kind + ": " + detail);
+            cluster.nemesis().onCoreEvent(process, kind);
+            if (world.trace.isEnabled()) {
+                node.log(kind + ": " + detail);
             }
             super.event(kind, position, detail);
         }

@@ -15,69 +15,69 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A simulated operator: changes the members and transfers leadership, mostly through the leader and
- * sometimes through any node. After the turmoil it makes all nodes that still have a disk voters
- * again.
+ * sometimes through any node. After the faults stop, it makes all nodes that still have a disk
+ * voters again.
  */
 final class Operator {
 
-    private static final long REST_NANOS = 250_000_000;
+    private static final long MEAN_INTERVAL_NANOS = 250_000_000;
     private static final long CLOSING_NANOS = 100_000_000;
 
     private final World world;
     private final SimCluster cluster;
     private final SimRandom random;
-    private final boolean works;
+    private final boolean isActive;
     private boolean closing;
-    private boolean whole;
+    private boolean allAreVoters;
     private int rounds;
 
     /**
-     * @param works whether the operator does anything
+     * @param isActive whether the operator does anything
      */
-    Operator(World world, SimCluster cluster, boolean works) {
+    Operator(World world, SimCluster cluster, boolean isActive) {
         this.world = world;
         this.cluster = cluster;
         this.random = world.random.split("operator");
-        this.works = works && random.chance(0.7);
+        this.isActive = isActive && random.chance(0.7);
     }
 
     void start() {
-        if (works) {
-            rest();
+        if (isActive) {
+            scheduleNext();
         }
     }
 
-    /** From now on it only makes sure that all nodes are voters. */
+    /** Stops the random changes. From now on the operator only makes all nodes voters. */
     void close() {
         closing = true;
-        whole = false;
+        allAreVoters = false;
         rounds++;
     }
 
     /** Whether the group has confirmed, since {@link #close}, that all nodes are voters. */
     boolean isDone() {
-        return !works || whole;
+        return !isActive || allAreVoters;
     }
 
-    private void rest() {
-        long pause = closing ? CLOSING_NANOS : random.exponential(REST_NANOS);
+    private void scheduleNext() {
+        long pause = closing ? CLOSING_NANOS : random.exponential(MEAN_INTERVAL_NANOS);
         world.timeline.after(
                 pause,
                 () -> {
                     act();
-                    rest();
+                    scheduleNext();
                 });
     }
 
     private void act() {
         boolean asksAnybody = random.chance(0.15);
         int anybody = random.below(cluster.size());
-        SimProcess at = asksAnybody ? cluster.node(anybody).life() : leader();
+        SimProcess at = asksAnybody ? cluster.node(anybody).process() : leader();
         if (at == null || at.engineInUse() == null || at.isPaused()) {
             return;
         }
         if (closing) {
-            if (!whole) {
+            if (!allAreVoters) {
                 change(at, intactNodes());
             }
         } else if (random.chance(0.4)) {
@@ -94,7 +94,7 @@ final class Operator {
             ConsensusEngine engine = node.engine();
             if (engine != null && engine.status().leading() && engine.status().epoch() > epoch) {
                 epoch = engine.status().epoch();
-                leader = node.life();
+                leader = node.process();
             }
         }
         return leader;
@@ -110,7 +110,7 @@ final class Operator {
         return intact;
     }
 
-    /** Keeps three voters if one node may lose its disk for good. */
+    /** Draws random members, with at least three voters if one node may lose its disk for good. */
     private List<Member> drawMembers() {
         boolean one = world.swarm.has(Fault.BIT_ROT) || world.swarm.has(Fault.AMNESIA);
         int fewest = one ? Math.min(3, cluster.size()) : 1;
@@ -143,7 +143,7 @@ final class Operator {
         boolean forced = !closing && random.chance(0.5);
         MembershipChange change =
                 new MembershipChange(status.membership().version(), members, forced);
-        at.say("is asked for new members, from version ", change.expectedVersion());
+        at.log("is asked for new members, from version ", change.expectedVersion());
         int round = rounds;
         Consumer<Membership> onConfirmed = cluster.engines().onMembershipRequested(engine);
         at.run(
@@ -155,7 +155,8 @@ final class Operator {
                                             if (result != null) {
                                                 onConfirmed.accept(result);
                                             }
-                                            whole |= failure == null && closing && round == rounds;
+                                            allAreVoters |=
+                                                    failure == null && closing && round == rounds;
                                         }));
     }
 
@@ -164,7 +165,7 @@ final class Operator {
         if (engine == null) {
             return;
         }
-        at.say("is asked to hand leadership to n", target.value());
+        at.log("is asked to hand leadership to n", target.value());
         at.run(
                 () ->
                         engine.transferLeadership(target)
@@ -177,7 +178,7 @@ final class Operator {
         if (cause == null) {
             world.stats.count(done);
         } else if (!(cause instanceof ConsensusException)) {
-            world.fail("node " + at.id() + " failed a request with no error of its own", cause);
+            world.fail("node " + at.id() + " failed a request with an unexpected exception", cause);
         }
     }
 }

@@ -55,7 +55,7 @@ final class Oracle {
         return acknowledged;
     }
 
-    /** Begins a command, and gives it a number. */
+    /** Registers a new client command, and returns its operation number. */
     int invoke() {
         if (operations == outcomes.length) {
             outcomes = Arrays.copyOf(outcomes, operations * 2);
@@ -99,8 +99,8 @@ final class Oracle {
     }
 
     /**
-     * A node's state machine applied a command, in a world whose cores are not observed: whoever is
-     * first writes the canonical history.
+     * A node's state machine applied a command, in a world whose cores are not observed: the first
+     * node to apply a position writes the canonical history.
      */
     void appliedFirst(int node, long position, Bytes command) {
         if (position > size) {
@@ -109,7 +109,10 @@ final class Oracle {
         }
     }
 
-    /** A node's state contains everything up to here, in a world whose cores are not observed. */
+    /**
+     * A node's state has reached {@code position}, in a world whose cores are not observed.
+     * Positions that no node has applied count as internal entries.
+     */
     void reached(int node, long position) {
         while (size < position) {
             decidedInternally(node, size + 1L);
@@ -185,7 +188,10 @@ final class Oracle {
         outcomes[operation] = UNKNOWN;
     }
 
-    /** A read was allowed. When it began, {@code floor} was acknowledged. */
+    /**
+     * Checks a read that was served at {@code position}. When the read began, {@code floor} was the
+     * last acknowledged position.
+     */
     void read(int node, long floor, long position, MachineState state) {
         world.stats.count(Metric.READS_SERVED);
         if (position < floor) {
@@ -228,7 +234,7 @@ final class Oracle {
         }
         commands[size] = digest;
         world.stats.count(Metric.POSITIONS_DECIDED);
-        world.trace.note(Trace.What.DECIDE, node, position, digest);
+        world.trace.record(Trace.What.DECIDE, node, position, digest);
         return true;
     }
 

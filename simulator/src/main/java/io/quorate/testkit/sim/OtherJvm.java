@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A second JVM with other hash codes, compiler, locale and time zone, to compare worlds with. */
+/**
+ * Runs a program in a second JVM with other hash codes, compiler, locale and time zone, to check
+ * that a simulation is deterministic.
+ */
 public final class OtherJvm {
 
     private OtherJvm() {}
@@ -16,7 +19,7 @@ public final class OtherJvm {
      * Runs a main class on this class path, and returns the lines it prints on standard output. Its
      * standard error is shown.
      *
-     * @throws AssertionError if it does not end with 0 within 5 minutes of its last line
+     * @throws AssertionError if it does not exit with 0 within 5 minutes of its last line
      */
     public static List<String> run(Class<?> main, String... arguments)
             throws IOException, InterruptedException {

@@ -22,7 +22,7 @@ interface RepairExtension {
     default void start() {}
 
     /** Called when the fault phase ends. */
-    default void onCalm() {}
+    default void onFaultsStopped() {}
 
     /** Called repeatedly while the world waits for the nodes to agree. */
     default void whileConverging() {}
@@ -36,7 +36,7 @@ interface RepairExtension {
 
     /** Flips a bit on the disk of a node that is down. */
     default void flipBit(SimNode node) {
-        node.rot();
+        node.flipBit();
     }
 
     /** Whether the node's disk was damaged, and the node is expected to repair it. */
@@ -55,22 +55,22 @@ interface RepairExtension {
     // ---- a process ----
 
     /** Opens the real storage on the node's simulated disk. */
-    default Storage open(SimProcess life, StorageContext context, SimLanes lanes, UUID opening) {
-        return WalStorage.open(life.node().disk(), context, lanes::disk, opening);
+    default Storage open(SimProcess process, StorageContext context, SimLanes lanes, UUID opening) {
+        return WalStorage.open(process.node().disk(), context, lanes::disk, opening);
     }
 
-    default void onEngineStarted(SimProcess life, ConsensusEngine engine) {}
+    default void onEngineStarted(SimProcess process, ConsensusEngine engine) {}
 
     /** Called first in a clean stop. */
-    default void onStopping(SimProcess life) {}
+    default void onStopping(SimProcess process) {}
 
     /** Runs the repair instead of an engine. Only called if this {@link #covers} the node. */
-    default void repair(SimProcess life, ConsensusError.Corrupt damage) {
+    default void repair(SimProcess process, ConsensusError.Corrupt damage) {
         throw new IllegalStateException("this world has no repair");
     }
 
     /** The position for which the repair waits for a peer; 0 if it does not wait. */
-    default long awaitedPosition(SimProcess life) {
+    default long awaitedPosition(SimProcess process) {
         return 0;
     }
 }

@@ -22,8 +22,8 @@ public interface SimApplication {
     Bytes command(SimRandom random, long nowMillis);
 
     /**
-     * Hears the result of each decided command once, in order. Returns the rule that it breaks, if
-     * any.
+     * Receives the result of each decided command once, in order. Returns the rule that the result
+     * breaks, if any.
      */
     Optional<String> decided(Bytes command, Bytes result);
 }

@@ -20,9 +20,9 @@ import java.util.UUID;
 import java.util.function.Function;
 
 /**
- * One simulated world, from its beginning to its end. After a time of turmoil the faults end, all
- * pending operations must end too, and all nodes must agree. In some worlds all nodes then lose
- * power at once, and have to agree again.
+ * The cluster of one simulated world, and its phases. First faults are injected. Then they stop,
+ * and all pending operations must complete and all nodes must agree. In some worlds all nodes then
+ * lose power at once or get damaged disks, and must agree again.
  */
 final class SimCluster {
 
@@ -42,7 +42,7 @@ final class SimCluster {
                 }
             };
 
-    private static final long LOOK_NANOS = 20_000_000;
+    private static final long POLL_NANOS = 20_000_000;
     private static final long RESTART_NANOS = 5_000_000;
 
     private final SimOptions options;
@@ -59,7 +59,7 @@ final class SimCluster {
     private final Nemesis nemesis;
     private final Operator operator;
     private final SimRandom random;
-    private boolean calm;
+    private boolean faultsStopped;
 
     SimCluster(
             SimOptions options,
@@ -137,7 +137,7 @@ final class SimCluster {
         return options;
     }
 
-    /** Whether disks may fail at present, or could until recently. */
+    /** Whether this world injects disk errors. */
     boolean disksFail() {
         return world.swarm.has(Fault.DISK_ERROR);
     }
@@ -147,12 +147,12 @@ final class SimCluster {
         begin();
         runUntil(options.turmoil().toNanos());
         if (!world.isBroken()) {
-            calmDown();
-            converge("calm returned");
+            stopFaults();
+            converge("the faults stopped");
         }
         if (!world.isBroken() && random.chance(0.5)) {
             losePower();
-            converge("the power of all nodes went and came back");
+            converge("all nodes lost power and restarted");
         }
         if (!world.isBroken() && repairs.damageAll()) {
             workload.closeAgain();
@@ -176,7 +176,7 @@ final class SimCluster {
 
     /** Identifies this opening of a node's storage. A disguised disk reuses one id for all. */
     UUID openingId(SimNode node) {
-        long boot = world.swarm.has(Fault.DISGUISE) ? 0 : node.lives();
+        long boot = world.swarm.has(Fault.DISGUISE) ? 0 : node.boots();
         return new UUID(seed, boot << 16 | node.id().value());
     }
 
@@ -191,10 +191,10 @@ final class SimCluster {
                         Map.of("segment_bytes", Integer.toString(options.segmentBytes()))));
     }
 
-    void died(SimNode node, SimProcess life) {
-        workload.died(life);
-        long rest = calm ? RESTART_NANOS : random.exponential(world.swarm.downNanos);
-        world.timeline.after(rest, node::start);
+    void died(SimNode node, SimProcess process) {
+        workload.died(process);
+        long downtime = faultsStopped ? RESTART_NANOS : random.exponential(world.swarm.downNanos);
+        world.timeline.after(downtime, node::start);
     }
 
     private String withTime(String rule) {
@@ -203,10 +203,10 @@ final class SimCluster {
     }
 
     private void begin() {
-        if (world.trace.isTold()) {
-            world.trace.say(-1, "a world of " + world.swarm);
+        if (world.trace.isEnabled()) {
+            world.trace.log(-1, "a world of " + world.swarm);
         }
-        long apart = random.chance(0.5) ? 0 : LOOK_NANOS;
+        long apart = random.chance(0.5) ? 0 : POLL_NANOS;
         for (SimNode node : nodes) {
             world.timeline.after(random.between(0, apart), node::start);
         }
@@ -227,31 +227,31 @@ final class SimCluster {
         }
     }
 
-    boolean isCalm() {
-        return calm;
+    boolean haveFaultsStopped() {
+        return faultsStopped;
     }
 
-    private void calmDown() {
-        calm = true;
-        repairs.onCalm();
-        world.trace.note(What.FAULT, -1, 0, 0);
-        world.trace.say(-1, "calm returns");
-        nemesis.stopHarm();
+    private void stopFaults() {
+        faultsStopped = true;
+        repairs.onFaultsStopped();
+        world.trace.record(What.FAULT, -1, 0, 0);
+        world.trace.log(-1, "the faults stop");
+        nemesis.stopFaults();
         operator.close();
-        network.calm();
+        network.stopFaults();
         workload.close();
         for (SimNode node : nodes) {
-            node.calm();
+            node.stopFaults();
             world.timeline.after(RESTART_NANOS, node::start);
         }
     }
 
     private void losePower() {
-        world.trace.say(-1, "the power of all nodes goes");
+        world.trace.log(-1, "all nodes lose power");
         for (SimNode node : nodes) {
-            SimProcess life = node.life();
-            if (life != null) {
-                life.die(node.drawCrashMode());
+            SimProcess process = node.process();
+            if (process != null) {
+                process.die(node.drawCrashMode());
             }
         }
         workload.closeAgain();
@@ -259,35 +259,35 @@ final class SimCluster {
     }
 
     private void converge(String since) {
-        Duration patience = options.convergence();
-        long deadline = world.timeline.now() + patience.toNanos();
+        Duration timeout = options.convergence();
+        long deadline = world.timeline.now() + timeout.toNanos();
         while (!world.isBroken() && !isConverged()) {
             if (world.timeline.now() >= deadline) {
                 world.fail(
-                        "no agreement " + patience.toSeconds() + " s after " + since + describe());
+                        "no agreement " + timeout.toSeconds() + " s after " + since + describe());
             }
-            runUntil(world.timeline.now() + LOOK_NANOS);
+            runUntil(world.timeline.now() + POLL_NANOS);
             repairs.whileConverging();
         }
     }
 
     private boolean isConverged() {
         for (SimNode node : nodes) {
-            SimProcess life = node.life();
+            SimProcess process = node.process();
             if (node.isLost()) {
                 continue;
             }
-            if (life == null || life.engineInUse() == null) {
+            if (process == null || process.engineInUse() == null) {
                 return false;
             }
-            if (!oracle.isComplete(life.machineState())) {
+            if (!oracle.isComplete(process.machineState())) {
                 return false;
             }
         }
         return workload.isDone() && operator.isDone();
     }
 
-    /** Checks only from the view of clients whether each register behaved like a single one. */
+    /** Checks that the history that the clients recorded is linearizable. */
     private void checkHistory() {
         if (!world.isBroken()) {
             world.stats.count(Metric.OPS_ORDERED, workload.history().size());
@@ -299,9 +299,9 @@ final class SimCluster {
 
     private void stopAll() {
         for (SimNode node : nodes) {
-            SimProcess life = node.life();
-            if (life != null && !world.isBroken()) {
-                life.stop();
+            SimProcess process = node.process();
+            if (process != null && !world.isBroken()) {
+                process.stop();
             }
         }
     }
@@ -309,9 +309,9 @@ final class SimCluster {
     private String describe() {
         StringBuilder text = new StringBuilder();
         for (SimNode node : nodes) {
-            SimProcess life = node.life();
+            SimProcess process = node.process();
             text.append("; node ").append(node.id()).append(": ");
-            text.append(life == null ? "is down" : life.explain());
+            text.append(process == null ? "is down" : process.explain());
         }
         return text.toString();
     }

@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A disk in memory that knows what is durable. Bytes are durable after the sync of their file,
- * names after the sync of the disk; {@link #crash} decides about the rest.
+ * A disk in memory that tracks what is durable. Bytes become durable when their file is synced, and
+ * file names when the directory is synced. {@link #crash} decides which other changes survive.
  *
  * <p>Used by one thread.
  */
@@ -28,12 +28,16 @@ public final class SimDisk implements Disk {
     private DiskGuard guard = DiskGuard.NONE;
     private DiskFaults faults = DiskFaults.NONE;
     private boolean full;
-    private int generation;
+    private int mounts;
 
-    /** One of {@code from} and {@code to} is absent when a file is deleted or created. */
-    private record NameChange(@Nullable String from, @Nullable String to, @Nullable SimFile made) {
+    /**
+     * A change of the directory. {@code from} is null for a created file, and {@code to} for a
+     * deleted one.
+     */
+    private record NameChange(
+            @Nullable String from, @Nullable String to, @Nullable SimFile created) {
         void applyTo(Map<String, SimFile> names) {
-            SimFile file = from == null ? made : names.remove(from);
+            SimFile file = from == null ? created : names.remove(from);
             if (to != null && file != null) {
                 names.put(to, file);
             }
@@ -56,7 +60,7 @@ public final class SimDisk implements Disk {
         guard = newGuard;
     }
 
-    /** Lets calls fail this often. */
+    /** Sets the probabilities with which calls fail. */
     public void failAtRandom(DiskFaults newFaults) {
         faults = newFaults;
     }
@@ -66,13 +70,13 @@ public final class SimDisk implements Disk {
      * unusable; all data that is left is durable.
      */
     public void crash(CrashMode mode) {
-        generation++;
+        mounts++;
         full = false;
         crashFiles(mode);
         crashNames(mode);
     }
 
-    /** The durable data on a disk that nothing uses at present. */
+    /** A copy of the durable files of a disk. */
     static final class Image {
         static final Image EMPTY = new Image(new TreeMap<>());
 
@@ -89,14 +93,14 @@ public final class SimDisk implements Disk {
         }
     }
 
-    /** A copy of the disk after a crash. */
+    /** Copies the durable files. The process that used the disk must be down. */
     Image image() {
         return new Image(new Image(durableNames).copy());
     }
 
     /** Replaces all data by that of a copy. */
     void restore(Image image) {
-        generation++;
+        mounts++;
         nameChanges.clear();
         durableNames = image.copy();
         names = new TreeMap<>(durableNames);
@@ -131,7 +135,7 @@ public final class SimDisk implements Disk {
         Objects.requireNonNull(names.get(name)).damage(chosenBy, toTheEnd);
     }
 
-    /** Removes a file for good. Those who have it open notice nothing. */
+    /** Deletes a file durably. Handles that are open keep working. */
     void lose(String name) {
         stats.count(Metric.FILES_LOST);
         names.remove(name);
@@ -203,13 +207,13 @@ public final class SimDisk implements Disk {
         }
         // Every file without a durable name was created since. A second crash changes nothing.
         for (NameChange change : nameChanges) {
-            if (change.made != null) {
-                change.made.crash(mode, random, stats);
+            if (change.created != null) {
+                change.created.crash(mode, random, stats);
             }
         }
     }
 
-    /** A directory works like a journal: the first changes to it survive. */
+    /** Keeps a prefix of the unsynced directory changes, as a journaling file system does. */
     private void crashNames(CrashMode mode) {
         int kept = nameChanges.size();
         if (mode == CrashMode.LOSE_ALL) {
@@ -225,7 +229,7 @@ public final class SimDisk implements Disk {
         names = new TreeMap<>(durableNames);
     }
 
-    /** There is room again. */
+    /** Ends a disk-full fault. */
     void freeSpace() {
         full = false;
     }
@@ -242,7 +246,7 @@ public final class SimDisk implements Disk {
 
         private final String name;
         private final SimFile file;
-        private final int openedIn = generation;
+        private final int openedIn = mounts;
         private boolean hasFailedRead;
 
         Handle(String name, SimFile file) {
@@ -311,7 +315,7 @@ public final class SimDisk implements Disk {
 
         private void enter(DiskGuard.Call call) throws IOException {
             guard.enter(call, name);
-            if (openedIn != generation) {
+            if (openedIn != mounts) {
                 throw new IOException(description + ": '" + name + "' was open before a crash");
             }
         }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The bytes of one file: the present ones, and those that may be left after a crash.
+ * The bytes of one file, with the unsynced changes that a crash may lose or tear.
  *
  * <p>Invariant: undoing all {@link #changes}, the newest first, gives the durable bytes.
  *
@@ -31,7 +31,7 @@ final class SimFile {
         final int sizeBefore;
         final int sizeAfter;
         boolean durable;
-        boolean doomed;
+        boolean syncFailed;
 
         Change(int offset, byte[] before, byte[] after, int sizeBefore, int sizeAfter) {
             this.offset = offset;
@@ -41,7 +41,10 @@ final class SimFile {
             this.sizeAfter = sizeAfter;
         }
 
-        /** A new size survives as a whole or not at all; so does a single byte. */
+        /**
+         * Whether a crash can keep only a part of this change. A resize and a write of one byte are
+         * atomic.
+         */
         boolean canTear() {
             return after.length > 1 && sizeAfter >= sizeBefore;
         }
@@ -89,12 +92,12 @@ final class SimFile {
 
     /** Makes all changes durable, except those of a failed sync. */
     void sync() {
-        boolean whole = true;
+        boolean allDurable = true;
         for (Change change : changes) {
-            change.durable |= !change.doomed;
-            whole &= change.durable;
+            change.durable |= !change.syncFailed;
+            allDurable &= change.durable;
         }
-        if (whole) {
+        if (allDurable) {
             changes.clear();
         }
     }
@@ -102,7 +105,7 @@ final class SimFile {
     /** A failed sync: its changes stay readable, but no later sync makes them durable. */
     void failSync() {
         for (Change change : changes) {
-            change.doomed |= !change.durable;
+            change.syncFailed |= !change.durable;
         }
     }
 
@@ -141,7 +144,10 @@ final class SimFile {
         return true;
     }
 
-    /** Flips a bit of a byte that is not zero, or clears the sectors from there on. */
+    /**
+     * Picks a byte that is not zero, and flips one of its bits or zeroes the file from its sector
+     * on.
+     */
     void damage(SimRandom random, boolean toTheEnd) {
         int stored = Math.min(size, data.length);
         int[] used = IntStream.range(0, stored).filter(at -> data[at] != 0).toArray();

@@ -4,10 +4,12 @@ import io.quorate.runtime.host.Lanes;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** The lanes of one life of a node, in virtual time, by the node's own clock. */
+/**
+ * The serial executors of one process. They run in virtual time, measured by the node's own clock.
+ */
 final class SimLanes implements Lanes {
 
-    private final SimProcess life;
+    private final SimProcess process;
     private final World world;
     private final SimRandom random;
     private final Lane loop;
@@ -17,8 +19,8 @@ final class SimLanes implements Lanes {
     private final Lane disk;
     private boolean closed;
 
-    SimLanes(SimProcess life, World world, SimRandom random) {
-        this.life = life;
+    SimLanes(SimProcess process, World world, SimRandom random) {
+        this.process = process;
         this.world = world;
         this.random = random;
         long task = world.swarm.taskNanos;
@@ -36,8 +38,8 @@ final class SimLanes implements Lanes {
 
     @Override
     public void loopAfter(long delayNanos, Runnable task) {
-        // Rounded up, so that it is not too early by the node's own clock.
-        long delay = (long) (delayNanos / life.clockRate()) + 2;
+        // Rounded up, so that the task is not too early by the node's own clock.
+        long delay = (long) (delayNanos / process.clockRate()) + 2;
         world.timeline.after(delay, () -> loop.begin(task));
     }
 
@@ -63,7 +65,7 @@ final class SimLanes implements Lanes {
 
     @Override
     public long nanoTime() {
-        return (long) (world.timeline.now() * life.clockRate());
+        return (long) (world.timeline.now() * process.clockRate());
     }
 
     @Override
@@ -71,7 +73,7 @@ final class SimLanes implements Lanes {
         closed = true;
     }
 
-    /** Runs one task at a time, each after the duration of the one before. */
+    /** A serial executor in which each task takes a random amount of virtual time. */
     private final class Lane {
 
         private final long taskNanos;
@@ -84,7 +86,7 @@ final class SimLanes implements Lanes {
         }
 
         void submit(Runnable task) {
-            if (closed || life.isDead()) {
+            if (closed || process.isDead()) {
                 return;
             }
             waiting.addLast(task);
@@ -96,10 +98,10 @@ final class SimLanes implements Lanes {
 
         /** Runs {@code task} at once if no other task runs or waits. */
         void begin(Runnable task) {
-            if (busy || life.isPaused()) {
+            if (busy || process.isPaused()) {
                 submit(task);
             } else if (!closed) {
-                life.run(task);
+                process.run(task);
             }
         }
 
@@ -108,16 +110,16 @@ final class SimLanes implements Lanes {
         }
 
         private void runNext() {
-            if (closed || life.isDead()) {
+            if (closed || process.isDead()) {
                 return;
             }
-            long resumes = life.pausedUntil();
+            long resumes = process.pausedUntil();
             if (resumes > world.timeline.now()) {
                 world.timeline.at(resumes, next);
                 return;
             }
             Runnable task = waiting.removeFirst();
-            life.run(task);
+            process.run(task);
             busy = !waiting.isEmpty();
             if (busy) {
                 schedule();

@@ -14,28 +14,28 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The state machine of one life of a node. The oracle sees all commands that it applies. */
+/** The state machine of one process. It reports every command that it applies to the oracle. */
 final class SimMachine implements StateMachine {
 
-    /** Bytes that follow the state in a snapshot, so that it takes several pieces. */
+    /** The most padding bytes in a snapshot. They make its transfer take several chunks. */
     private static final int PADDING_MAX = 40_000;
 
-    private final SimProcess life;
+    private final SimProcess process;
     private final SimRandom random;
     private final double flushShare;
     private final ApplicationCheck.@Nullable Replica application;
     private MachineState state;
 
     SimMachine(
-            SimProcess life,
+            SimProcess process,
             SimRandom random,
             double flushShare,
             @Nullable ApplicationCheck check) {
-        this.life = life;
+        this.process = process;
         this.random = random;
         this.flushShare = flushShare;
-        this.state = life.durableState();
-        this.application = check == null ? null : check.replica(life.id(), state.application());
+        this.state = process.durableState();
+        this.application = check == null ? null : check.replica(process.id(), state.application());
     }
 
     MachineState state() {
@@ -49,20 +49,20 @@ final class SimMachine implements StateMachine {
 
     @Override
     public List<Bytes> apply(List<Decision> decisions) {
-        life.effect(Trace.What.APPLY, decisions.size());
+        process.effect(Trace.What.APPLY, decisions.size());
         List<Bytes> results = new ArrayList<>(decisions.size());
         for (Decision decision : decisions) {
             long before = state.position();
             long command = Oracle.digest(decision.command());
             state = state.after(decision.position(), command, Oracle.operation(decision.command()));
-            life.applied(before, decision, state);
+            process.applied(before, decision, state);
             results.add(result(state.digest()));
         }
         if (application != null) {
             state = state.with(application.apply(decisions));
         }
         if (random.chance(flushShare)) {
-            life.makeDurable(state);
+            process.makeDurable(state);
         }
         return results;
     }
@@ -78,13 +78,13 @@ final class SimMachine implements StateMachine {
 
     @Override
     public StateSnapshot prepareSnapshot() {
-        life.effect(Trace.What.APPLY, 0);
+        process.effect(Trace.What.APPLY, 0);
         return new Snapshot(state);
     }
 
     @Override
     public void restore(long position, InputStream in) throws IOException {
-        life.effect(Trace.What.APPLY, -1);
+        process.effect(Trace.What.APPLY, -1);
         DataInputStream data = new DataInputStream(new ByteArrayInputStream(in.readAllBytes()));
         MachineState restored =
                 new MachineState(
@@ -103,8 +103,8 @@ final class SimMachine implements StateMachine {
             application.restore(restored.application());
         }
         state = restored;
-        life.makeDurable(restored);
-        life.restored(restored);
+        process.makeDurable(restored);
+        process.restored(restored);
     }
 
     @Override
@@ -133,7 +133,7 @@ final class SimMachine implements StateMachine {
 
         @Override
         public void writeTo(OutputStream out) throws IOException {
-            life.effect(Trace.What.APPLY, -2);
+            process.effect(Trace.What.APPLY, -2);
             DataOutputStream data = new DataOutputStream(out);
             data.writeLong(fixed.position());
             data.writeLong(fixed.digest());
@@ -145,7 +145,7 @@ final class SimMachine implements StateMachine {
             data.writeInt(padding.length);
             data.write(padding);
             data.flush();
-            life.makeDurable(fixed);
+            process.makeDurable(fixed);
         }
 
         @Override

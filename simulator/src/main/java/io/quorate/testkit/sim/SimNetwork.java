@@ -8,12 +8,15 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** The links between all nodes. Messages arrive later, and as copies of their bytes. */
+/**
+ * The simulated links between all nodes. They deliver a copy of each message after a delay, and may
+ * lose, repeat or reorder it.
+ */
 final class SimNetwork {
 
     private static final int REMEMBERED = 64;
     private static final long NANOS_PER_BYTE = 10;
-    private static final long CALM_NANOS = 5_000_000;
+    private static final long FAULTLESS_DELAY_NANOS_MAX = 5_000_000;
 
     private final World world;
     private final SimRandom random;
@@ -25,14 +28,14 @@ final class SimNetwork {
     private final boolean[] clogged;
     private final List<Packet> held = new ArrayList<>();
     private long packets;
-    private boolean calm;
+    private boolean faultsStopped;
 
     /** A node, as the network sees it. */
     interface Receiver {
-        /** Messages that arrive wait until this time. */
+        /** The time until which the node is paused. Arriving messages wait until then. */
         long reachableFrom();
 
-        /** False if the node does not run. */
+        /** Delivers a message, and returns false if the node is down. */
         boolean receive(Channel channel, Envelope envelope);
     }
 
@@ -59,19 +62,19 @@ final class SimNetwork {
     void send(Channel channel, Envelope envelope) {
         world.stats.count(Metric.MESSAGES_SENT);
         Packet packet = new Packet(channel, copy(envelope));
-        world.trace.note(What.SEND, packet.from(), packet.to(), packet.envelope.payload().size());
+        world.trace.record(What.SEND, packet.from(), packet.to(), packet.envelope.payload().size());
         Swarm swarm = world.swarm;
-        if (random.chance(swarm.loss) && !calm) {
+        if (random.chance(swarm.loss) && !faultsStopped) {
             drop(packet, "lost");
             return;
         }
         transmit(packet);
-        if (random.chance(swarm.duplicates) && !calm) {
+        if (random.chance(swarm.duplicates) && !faultsStopped) {
             world.stats.count(Metric.MESSAGES_DUPLICATED);
             transmit(packet);
         }
         remember(packet);
-        if (random.chance(swarm.replays) && !calm) {
+        if (random.chance(swarm.replays) && !faultsStopped) {
             world.stats.count(Metric.MESSAGES_REPLAYED);
             transmit(remembered.get(random.below(remembered.size())));
         }
@@ -105,22 +108,22 @@ final class SimNetwork {
         }
     }
 
-    /** Ends all faults of the network. */
-    void calm() {
+    /** Stops all faults of the network. */
+    void stopFaults() {
         heal();
-        calm = true;
+        faultsStopped = true;
     }
 
     private void transmit(Packet packet) {
         Swarm swarm = world.swarm;
         int link = packet.from() * nodes + packet.to();
         long delay = swarm.delayNanos + random.exponential(swarm.jitterNanos);
-        if (calm) {
-            delay = Math.min(delay, CALM_NANOS);
+        if (faultsStopped) {
+            delay = Math.min(delay, FAULTLESS_DELAY_NANOS_MAX);
         }
         delay += packet.envelope.payload().size() * NANOS_PER_BYTE;
         long slow = random.exponential(swarm.slowNanos);
-        if (random.chance(swarm.slowShare) && !calm) {
+        if (random.chance(swarm.slowShare) && !faultsStopped) {
             delay += slow;
         }
         long arrival = world.timeline.now() + delay;
@@ -147,7 +150,7 @@ final class SimNetwork {
             world.timeline.at(reachable, () -> arrive(packet));
             return;
         }
-        world.trace.note(What.DELIVER, to, packet.from(), packet.envelope.payload().size());
+        world.trace.record(What.DELIVER, to, packet.from(), packet.envelope.payload().size());
         if (receivers[to].receive(packet.channel, packet.envelope)) {
             world.stats.count(Metric.MESSAGES_DELIVERED);
         } else {
@@ -157,9 +160,9 @@ final class SimNetwork {
 
     private void drop(Packet packet, String why) {
         world.stats.count(Metric.MESSAGES_DROPPED);
-        world.trace.note(What.DROP, packet.from(), packet.to(), why.length());
-        if (world.trace.isTold()) {
-            world.trace.say(
+        world.trace.record(What.DROP, packet.from(), packet.to(), why.length());
+        if (world.trace.isEnabled()) {
+            world.trace.log(
                     packet.to(),
                     "drop "
                             + why
@@ -170,7 +173,9 @@ final class SimNetwork {
         }
     }
 
-    /** Half of the remembered messages are recent, the other half are of any age. */
+    /**
+     * Keeps a sample of messages to replay later: half of them recent, the other half of any age.
+     */
     private void remember(Packet packet) {
         packets++;
         double chance = random.nextDouble();

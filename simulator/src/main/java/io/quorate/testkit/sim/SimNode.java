@@ -7,7 +7,7 @@ import io.quorate.api.NodeId;
 import io.quorate.testkit.sim.Trace.What;
 import org.jspecify.annotations.Nullable;
 
-/** A machine with a disk and a clock, on which the process lives one life after the other. */
+/** A simulated machine: its disk, its clock, and the process that currently runs on it, if any. */
 final class SimNode implements SimNetwork.Receiver {
 
     private final SimCluster cluster;
@@ -20,12 +20,12 @@ final class SimNode implements SimNetwork.Receiver {
     private SimDisk.@Nullable Image image;
     private MachineState imageState = MachineState.EMPTY;
     private boolean knownToAll;
-    private boolean forgetful;
+    private boolean diskReplaced;
     private long pausedUntil;
-    private int lives;
-    private boolean rotten;
+    private int boots;
+    private boolean diskDamaged;
     private boolean lost;
-    private @Nullable SimProcess life;
+    private @Nullable SimProcess process;
 
     SimNode(SimCluster cluster, World world, NodeId id) {
         this.cluster = cluster;
@@ -52,25 +52,25 @@ final class SimNode implements SimNetwork.Receiver {
         return clockRate;
     }
 
-    @Nullable SimProcess life() {
-        return life;
+    @Nullable SimProcess process() {
+        return process;
     }
 
     /** The node's engine, if it has started and still runs. */
     @Nullable ConsensusEngine engine() {
-        return life == null ? null : life.engineInUse();
+        return process == null ? null : process.engineInUse();
     }
 
     /** How often the process has started. */
-    int lives() {
-        return lives;
+    int boots() {
+        return boots;
     }
 
     boolean isUp() {
-        return life != null;
+        return process != null;
     }
 
-    /** Whether it will never run again, since its disk is damaged or was replaced. */
+    /** Whether the node stays down for good, because its disk is damaged or was replaced. */
     boolean isLost() {
         return lost;
     }
@@ -91,68 +91,70 @@ final class SimNode implements SimNetwork.Receiver {
 
     void pauseUntil(long time) {
         world.stats.count(Metric.PAUSES);
-        world.trace.note(What.FAULT, index(), 1, time);
-        say("pauses");
+        world.trace.record(What.FAULT, index(), 1, time);
+        log("pauses");
         pausedUntil = time;
     }
 
-    /** Ends all faults of this machine. */
-    void calm() {
+    /** Stops all faults of this machine. */
+    void stopFaults() {
         pausedUntil = 0;
         disk.failAtRandom(DiskFaults.NONE);
         disk.freeSpace();
-        if (life != null) {
-            life.dieAtEffect(0, false);
+        if (process != null) {
+            process.dieAtEffect(0, false);
         }
     }
 
-    /** Its disk has been damaged, so it may report that. */
-    void damaged() {
-        rotten = true;
+    /** Records that the disk was damaged, so that the node may report corruption from now on. */
+    void markDamaged() {
+        diskDamaged = true;
     }
 
-    boolean isRotten() {
-        return rotten;
+    boolean isDamaged() {
+        return diskDamaged;
     }
 
     void setState(MachineState state) {
         durable = state;
     }
 
-    /** Flips bits on a disk that nothing uses at present. */
-    void rot() {
+    /** Flips one bit on the disk. The node must be down. */
+    void flipBit() {
         String file = disk.flipBit(random);
         if (file != null) {
-            rotten = true;
-            say("a bit of '" + file + "' turns over");
+            diskDamaged = true;
+            log("a bit of '" + file + "' flips");
         }
     }
 
     /**
-     * Copies its disk, or replaces it by the copy or by an empty one. A disk is not replaced if the
-     * others may not know its latest life, since they could not notice the loss.
+     * Replaces the disk by an empty one or by an earlier copy; if there is no copy yet, takes one
+     * instead. The disk is replaced only if all peers know the node's latest boot, since they could
+     * not detect the loss otherwise.
      */
-    void forget(boolean everything) {
-        SimDisk.Image copy = everything ? SimDisk.Image.EMPTY : image;
+    void replaceDisk(boolean wipes) {
+        SimDisk.Image copy = wipes ? SimDisk.Image.EMPTY : image;
         if (copy == null) {
             image = disk.image();
             imageState = durable;
-            say("has its disk copied");
+            log("has its disk copied");
         } else if (knownToAll && !lost) {
-            world.stats.count(everything ? Metric.DISKS_WIPED : Metric.OLD_IMAGES_RESTORED);
-            say(everything ? "gets an empty disk" : "gets an old copy of its disk");
+            world.stats.count(wipes ? Metric.DISKS_WIPED : Metric.OLD_IMAGES_RESTORED);
+            log(wipes ? "gets an empty disk" : "gets an old copy of its disk");
             disk.restore(copy);
-            durable = everything ? MachineState.EMPTY : imageState;
-            forgetful = true;
+            durable = wipes ? MachineState.EMPTY : imageState;
+            diskReplaced = true;
         }
     }
 
     /**
-     * The engine refused the disk because data is missing. That is only right if it was replaced.
+     * The engine has reported that its data was lost. That breaks a rule unless the disk was
+     * replaced.
      */
-    void foundOut(String why) {
-        if (!forgetful) {
-            world.fail("node " + id + " is told that it forgot, and it did not: " + why);
+    void onDataLossDetected(String why) {
+        if (!diskReplaced) {
+            world.fail("node " + id + " reports lost data, but its disk was not replaced: " + why);
             return;
         }
         world.stats.count(Metric.AMNESIA_FOUND);
@@ -160,39 +162,39 @@ final class SimNode implements SimNetwork.Receiver {
     }
 
     void start() {
-        if (life != null || lost || world.isBroken()) {
+        if (process != null || lost || world.isBroken()) {
             return;
         }
-        lives++;
-        if (lives > 1) {
+        boots++;
+        if (boots > 1) {
             world.stats.count(Metric.RESTARTS);
         }
-        world.trace.note(What.START, index(), lives, durable.digest());
+        world.trace.record(What.START, index(), boots, durable.digest());
         world.trace.up(index(), true);
-        say("starts for the " + lives + ". time, with a state of " + durable.position());
-        SimProcess born = new SimProcess(cluster, world, this, random.split(lives));
-        life = born;
-        born.boot();
+        log("starts (boot " + boots + ") with its state at position " + durable.position());
+        SimProcess booted = new SimProcess(cluster, world, this, random.split(boots));
+        process = booted;
+        booted.boot();
     }
 
-    /** A life has ended by a crash, a failure or a stop. Data that was not synced may be lost. */
+    /** The process has crashed, failed or stopped. Data that was not synced may be lost. */
     void ended(SimProcess ended, CrashMode mode) {
-        if (life != ended) {
+        if (process != ended) {
             return;
         }
-        life = null;
+        process = null;
         knownToAll = ended.isKnownToAll();
-        world.trace.note(What.STOP, index(), lives, 0);
+        world.trace.record(What.STOP, index(), boots, 0);
         world.trace.up(index(), false);
-        say("is down, and its disk will " + mode.label());
+        log("is down, and its disk will " + mode.label());
         disk.guardBy(DiskGuard.NONE);
         disk.crash(mode);
         cluster.died(this, ended);
     }
 
-    /** The engine found damage on the disk. That is only right if there is some. */
-    void refusedItsDisk(String why) {
-        if (!rotten) {
+    /** The engine has reported a corrupt disk. That breaks a rule unless the disk was damaged. */
+    void onCorruptionDetected(String why) {
+        if (!diskDamaged) {
             world.fail("node " + id + " finds its disk corrupt, and it is not: " + why);
             return;
         }
@@ -200,9 +202,9 @@ final class SimNode implements SimNetwork.Receiver {
         cluster.repairs().onRefused(this, why);
     }
 
-    /** It never runs again. */
+    /** Keeps the node down for the rest of the run. */
     void lose(String why) {
-        say("is lost: " + why);
+        log("is lost: " + why);
         lost = true;
     }
 
@@ -210,9 +212,9 @@ final class SimNode implements SimNetwork.Receiver {
         return world.swarm.crashMode(random);
     }
 
-    void say(String text) {
-        if (world.trace.isTold()) {
-            world.trace.say(index(), text);
+    void log(String text) {
+        if (world.trace.isEnabled()) {
+            world.trace.log(index(), text);
         }
     }
 
@@ -223,6 +225,6 @@ final class SimNode implements SimNetwork.Receiver {
 
     @Override
     public boolean receive(Channel channel, Envelope envelope) {
-        return life != null && life.receive(channel, envelope);
+        return process != null && process.receive(channel, envelope);
     }
 }

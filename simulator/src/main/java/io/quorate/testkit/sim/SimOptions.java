@@ -12,14 +12,14 @@ import java.util.function.Consumer;
  * @param nodesMin the smallest number of nodes in a cluster
  * @param nodesMax the largest number of nodes in a cluster
  * @param faults the faults that may occur
- * @param turmoil how long they may occur
+ * @param turmoil the length of the phase in which faults occur
  * @param convergence how long the cluster may then take to answer and agree
  * @param tick the time between two ticks of a core
  * @param operationsPerSecond roughly how many operations clients try
  * @param segmentBytes the size of a segment of the write-ahead log
  * @param operated whether an operator changes members and transfers leadership
  * @param leases whether clients also read under leases
- * @param harsh whether every world has all faults at their worst
+ * @param harsh whether every world has all faults at their highest rates
  */
 public record SimOptions(
         int nodesMin,
@@ -37,7 +37,7 @@ public record SimOptions(
     /** The largest possible cluster. */
     public static final int NODES_MAX = 15;
 
-    /** Up to five nodes, all faults, 5 s of turmoil with 50 operations a second. */
+    /** Up to five nodes, all faults, a fault phase of 5 s, and 50 operations a second. */
     public static final SimOptions DEFAULT =
             new SimOptions(
                     1,
@@ -85,7 +85,7 @@ public record SimOptions(
         return with(copy -> copy.faults = others);
     }
 
-    /** The same options with longer or shorter turmoil. */
+    /** The same options with a longer or shorter fault phase. */
     public SimOptions withTurmoil(Duration other) {
         return with(copy -> copy.turmoil = other);
     }
@@ -119,7 +119,7 @@ public record SimOptions(
         return with(copy -> copy.leases = true);
     }
 
-    /** The same options with all faults at their worst in every world. */
+    /** The same options with all faults at their highest rates in every world. */
     public SimOptions harshly() {
         return with(copy -> copy.harsh = true);
     }

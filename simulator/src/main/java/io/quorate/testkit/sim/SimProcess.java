@@ -21,8 +21,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One life of a process, from its start to its death. All its effects on the world pass through
- * {@link #effect}, where it may die.
+ * One run of a node's process, from its boot until it stops or crashes. All its effects on the
+ * world pass through {@link #effect}, where it may crash.
  */
 final class SimProcess {
 
@@ -102,22 +102,25 @@ final class SimProcess {
     /** Whether an engine runs on a node. */
     boolean isRunning(NodeId id) {
         for (int i = 0; i < cluster.size(); i++) {
-            SimProcess life = cluster.node(i).life();
-            if (life != null && life.id().equals(id)) {
-                return life.engineInUse() != null;
+            SimProcess process = cluster.node(i).process();
+            if (process != null && process.id().equals(id)) {
+                return process.engineInUse() != null;
             }
         }
         return false;
     }
 
-    /** Whether all others know this life, so that they can distinguish it from a later one. */
+    /**
+     * Whether all peers have recorded this boot, so that they would detect a disk rolled back to
+     * before it.
+     */
     boolean isKnownToAll() {
         ConsensusEngine used = engine;
         return used != null
                 && used.counters().getOrDefault("introductions", 0L) == cluster.size() - 1;
     }
 
-    /** The engine, if it has started and not ended. */
+    /** The engine, if it has started and still runs. */
     @Nullable ConsensusEngine engineInUse() {
         return running && !dead ? engine : null;
     }
@@ -137,7 +140,7 @@ final class SimProcess {
                                     0)
                             .storage();
             engine = cluster.engines().create(this, engineContext(storage), lanes, random);
-            engine.addListener(this::heard);
+            engine.addListener(this::onEvent);
             engine.start();
             transport.start();
             running = true;
@@ -171,12 +174,14 @@ final class SimProcess {
                 random.split("core").nextLong());
     }
 
-    /** Runs an action of this process. A crash ends it; any other exception is a bug. */
+    /**
+     * Runs a task of this process. A simulated crash aborts the task; any other exception is a bug.
+     */
     void run(Runnable task) {
         if (dead) {
             return;
         }
-        world.trace.note(What.TASK, node.index(), 0, 0);
+        world.trace.record(What.TASK, node.index(), 0, 0);
         try {
             task.run();
         } catch (SimulatedCrash e) {
@@ -192,13 +197,16 @@ final class SimProcess {
         return !dead && transport.receive(channel, envelope);
     }
 
-    /** Lets the process die before the n-th effect from now, or the n-th on its disk; 0: never. */
+    /**
+     * Schedules a crash just before the n-th effect from now, counting only disk calls if {@code
+     * onDisk}. 0 cancels the crash.
+     */
     void dieAtEffect(int number, boolean onDisk) {
         effectsLeft = number;
         onlyDisk = onDisk;
     }
 
-    /** Lets the process die at once. */
+    /** Crashes the process at once. */
     void die(CrashMode mode) {
         if (!dead) {
             world.stats.count(Metric.CRASHES);
@@ -209,7 +217,7 @@ final class SimProcess {
         }
     }
 
-    /** Stops the process in the regular way. */
+    /** Shuts the process down cleanly. */
     void stop() {
         ConsensusEngine used = engine;
         Storage opened = storage;
@@ -217,7 +225,7 @@ final class SimProcess {
             return;
         }
         world.stats.count(Metric.CLEAN_STOPS);
-        node.say("is stopped");
+        node.log("is stopped");
         run(
                 () -> {
                     repairs.onStopping(this);
@@ -230,7 +238,7 @@ final class SimProcess {
     }
 
     /**
-     * Is called before every effect of this process on the world.
+     * Called before every effect of this process on the world.
      *
      * @throws SimulatedCrash if this process is dead, or dies here
      */
@@ -238,11 +246,11 @@ final class SimProcess {
         if (dead) {
             throw new SimulatedCrash();
         }
-        world.trace.note(what, node.index(), detail, 0);
+        world.trace.record(what, node.index(), detail, 0);
         boolean counts = effectsLeft > 0 && (what == What.DISK || !onlyDisk);
         if (counts && --effectsLeft == 0) {
             world.stats.count(Metric.CRASHES_BETWEEN_EFFECTS);
-            node.say("dies before " + what);
+            node.log("dies before " + what);
             die(node.drawCrashMode());
             throw new SimulatedCrash();
         }
@@ -253,8 +261,8 @@ final class SimProcess {
         if (!changes) {
             return;
         }
-        if (world.trace.isTold()) {
-            node.say("disk " + call + " " + name);
+        if (world.trace.isEnabled()) {
+            node.log("disk " + call + " " + name);
         }
         effect(What.DISK, name.length());
     }
@@ -266,7 +274,7 @@ final class SimProcess {
         node.ended(this, mode);
     }
 
-    private void heard(EngineEvent event) {
+    private void onEvent(EngineEvent event) {
         if (dead) {
             return;
         }
@@ -290,21 +298,21 @@ final class SimProcess {
         }
     }
 
-    /** The engine gave up. That is only right if its disk failed. */
+    /** The engine has stopped with an error. That breaks a rule unless a disk fault explains it. */
     void ended(ConsensusError error) {
         if (dead) {
             return;
         }
-        node.say("fails: " + error.message());
+        node.log("fails: " + error.message());
         boolean isDamaged = repairs.covers(node);
         if (isDamaged && running && error instanceof ConsensusError.Corrupt) {
             stop();
             return;
         }
         if (error instanceof ConsensusError.Corrupt) {
-            node.refusedItsDisk(error.message());
+            node.onCorruptionDetected(error.message());
         } else if (error instanceof ConsensusError.Amnesia) {
-            node.foundOut(error.message());
+            node.onDataLossDetected(error.message());
         } else if (error instanceof ConsensusError.StorageFailed
                 && (cluster.disksFail() || isDamaged)) {
             world.stats.count(Metric.STORAGE_FAILURES);
@@ -326,7 +334,7 @@ final class SimProcess {
     }
 
     void applied(long before, Decision decision, MachineState after) {
-        say("applies ", decision.position());
+        log("applies ", decision.position());
         if (cluster.engines().isChanging()) {
             cluster.oracle().appliedFirst(node.index(), decision.position(), decision.command());
         }
@@ -346,9 +354,9 @@ final class SimProcess {
         cluster.oracle().restored(node.index(), state);
     }
 
-    void say(String what, long number) {
-        if (world.trace.isTold()) {
-            node.say(what + number);
+    void log(String what, long number) {
+        if (world.trace.isEnabled()) {
+            node.log(what + number);
         }
     }
 

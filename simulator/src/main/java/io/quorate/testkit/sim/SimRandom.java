@@ -18,7 +18,7 @@ public final class SimRandom {
         this.state = mix(seed);
     }
 
-    /** The stream called {@code name} below this one. */
+    /** Derives an independent stream from this one and {@code name}. */
     public SimRandom split(String name) {
         long key = seed;
         for (int i = 0; i < name.length(); i++) {
@@ -27,7 +27,7 @@ public final class SimRandom {
         return new SimRandom(mix(key ^ GOLDEN));
     }
 
-    /** The stream number {@code key} below this one. */
+    /** Derives an independent stream from this one and {@code key}. */
     public SimRandom split(long key) {
         return new SimRandom(mix(mix(seed) + GOLDEN * (key + 1)));
     }
@@ -37,7 +37,7 @@ public final class SimRandom {
         return mix(state);
     }
 
-    /** At least 0 and less than {@code bound}, which is at least 1. */
+    /** A number from 0 to {@code bound - 1}. The bound must be positive. */
     public int below(int bound) {
         return (int) (((nextLong() >>> 33) * bound) >>> 31);
     }
@@ -62,7 +62,7 @@ public final class SimRandom {
         return nextDouble() < probability;
     }
 
-    /** A waiting time with this mean, at most ten times as long. */
+    /** An exponentially distributed duration with this mean, capped at ten times the mean. */
     public long exponential(long mean) {
         double waited = -StrictMath.log(1.0 - nextDouble()) * mean;
         return Math.min((long) waited, 10 * mean);

@@ -28,7 +28,8 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The real repair and upkeep in one life of a node. A life that repairs the disk runs no engine.
+ * Runs the real scrubbing and repair for one process. A process that repairs its disk runs no
+ * engine.
  */
 final class SimRepair implements Upkeep.Owner {
 
@@ -37,7 +38,7 @@ final class SimRepair implements Upkeep.Owner {
     private final SimCluster cluster;
     private final World world;
     private final SimNode node;
-    private final SimProcess life;
+    private final SimProcess process;
     private final SimTransport transport;
     private final LogFormat format;
     private final RepairLink link;
@@ -46,14 +47,14 @@ final class SimRepair implements Upkeep.Owner {
     private @Nullable Upkeep upkeep;
     private @Nullable Repair repair;
 
-    SimRepair(SimCluster cluster, SimProcess life, LogFormat format) {
+    SimRepair(SimCluster cluster, SimProcess process, LogFormat format) {
         this.cluster = cluster;
         this.world = cluster.world();
-        this.node = life.node();
-        this.life = life;
-        this.transport = life.transport();
+        this.node = process.node();
+        this.process = process;
+        this.transport = process.transport();
         this.format = format;
-        SimLanes lanes = new SimLanes(life, world, life.random().split("repair"));
+        SimLanes lanes = new SimLanes(process, world, process.random().split("repair"));
         this.link = new RepairLink(SimCluster.NAME, node.id(), transport, lanes);
     }
 
@@ -76,47 +77,47 @@ final class SimRepair implements Upkeep.Owner {
         upkeep.start();
     }
 
-    /** The logs that are in use, one for each generation. */
+    /** The numbers of the generations whose logs this process holds. */
     Set<Integer> logs() {
         return holdings == null ? Set.of() : holdings.formats().keySet();
     }
 
     void begin(ConsensusError.Corrupt damage) {
-        node.say("repairs its disk: " + damage.message());
+        node.log("repairs its disk: " + damage.message());
         cluster.engines().onStopped(node.id());
         List<Member> members = cluster.members().members();
         try {
             DamagedStorage damaged =
                     DamagedStorage.open(node.disk(), cluster.storageContext(node), this::formats);
             holdings = damaged;
-            repair = new Repair(damaged, link, node::say);
+            repair = new Repair(damaged, link, node::log);
             transport.start();
             repair.start(damage, OptionalLong.of(node.durable().position()), members)
                     .whenComplete(
                             (took, failure) -> world.timeline.after(1, () -> ended(took, failure)));
         } catch (IOException e) {
-            life.ended(new ConsensusError.StorageFailed(e.toString()));
+            process.ended(new ConsensusError.StorageFailed(e.toString()));
         } catch (ConsensusException e) {
-            life.ended(e.error());
+            process.ended(e.error());
         }
     }
 
     private void ended(Optional<String> took, @Nullable Throwable failure) {
-        if (life.isDead()) {
+        if (process.isDead()) {
             return;
         }
         if (failure instanceof ConsensusException known) {
-            life.ended(known.error());
+            process.ended(known.error());
         } else if (failure != null) {
             world.fail("the repair of node " + node.id() + " threw " + failure, failure);
         } else {
             took.ifPresent(this::count);
-            life.end(node.drawCrashMode());
+            process.end(node.drawCrashMode());
         }
     }
 
     private void count(String took) {
-        node.say("is repaired with " + took);
+        node.log("is repaired with " + took);
         world.stats.count(
                 took.contains("snapshot")
                         ? Metric.REPAIRS_WITH_SNAPSHOT
@@ -136,7 +137,7 @@ final class SimRepair implements Upkeep.Owner {
 
     @Override
     public void proposeBlank() {
-        cluster.workload().proposeUnwatched(life);
+        cluster.workload().proposeUnwatched(process);
     }
 
     @Override
@@ -146,7 +147,7 @@ final class SimRepair implements Upkeep.Owner {
 
     @Override
     public void repaired(String what) {
-        node.say(what);
+        node.log(what);
         world.stats.count(Metric.REPAIRS_FROM_OWN_FILES);
     }
 
@@ -155,7 +156,7 @@ final class SimRepair implements Upkeep.Owner {
         if (why instanceof ConsensusError.Corrupt) {
             world.stats.count(Metric.DAMAGE_FOUND_BY_SCRUB);
         }
-        world.timeline.after(1, () -> life.ended(why));
+        world.timeline.after(1, () -> process.ended(why));
     }
 
     void close() {

@@ -8,7 +8,7 @@ import java.util.Optional;
  *
  * @param seed the seed of the world
  * @param hash a hash over all events in it: the same for the same seed, in every JVM
- * @param stats its figures
+ * @param stats its statistics
  * @param failure the rule that was broken, with the time; empty if all is well
  * @param trace the last lines of its trace, if they were requested
  */

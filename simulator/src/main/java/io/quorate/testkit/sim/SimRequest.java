@@ -4,8 +4,8 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request for a simulation. Values that are null are drawn from the seed, or taken from the
- * engine's own tests.
+ * A request for a simulation. Values that are null are drawn from the seed, or are the engine's
+ * defaults.
  *
  * @param nodes the number of nodes in every cluster, from 1 to {@link SimOptions#NODES_MAX}
  * @param quorum the kind of quorum, as in the engine's configuration
@@ -17,15 +17,15 @@ public record SimRequest(
     /** A request for worlds of all kinds. */
     public static final SimRequest ANY = new SimRequest(null, null, null);
 
-    /** These options, except for values that the request gives. */
+    /** Returns {@code options} with the values that this request sets. */
     public SimOptions applyTo(SimOptions options) {
-        SimOptions asked = options;
+        SimOptions result = options;
         if (nodes != null) {
-            asked = asked.withNodes(nodes, nodes);
+            result = result.withNodes(nodes, nodes);
         }
         if (turmoil != null) {
-            asked = asked.withTurmoil(turmoil);
+            result = result.withTurmoil(turmoil);
         }
-        return asked;
+        return result;
     }
 }

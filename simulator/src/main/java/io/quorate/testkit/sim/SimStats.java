@@ -2,7 +2,7 @@ package io.quorate.testkit.sim;
 
 import java.util.Locale;
 
-/** The figures of one simulated world, or the sum over many. */
+/** The statistics of one simulated world, or the sum over many. */
 // Counting is on the hot path: a private array by ordinal.
 @SuppressWarnings("EnumOrdinal")
 public final class SimStats {
@@ -47,7 +47,7 @@ public final class SimStats {
         return cpuNanos == 0 ? 0 : get(Metric.EVENTS) * 1e9 / cpuNanos;
     }
 
-    /** Adds the figures of other worlds. */
+    /** Adds the statistics of other worlds. */
     public void add(SimStats other) {
         seeds += other.seeds;
         virtualNanos += other.virtualNanos;
@@ -73,7 +73,7 @@ public final class SimStats {
         cpuNanos += cpu;
     }
 
-    /** For people: the simulated time, the speed, and all figures that are not zero. */
+    /** A readable summary: the simulated time, the speed, and all counts that are not zero. */
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder();

@@ -39,12 +39,12 @@ final class SimTimeline {
         siftUp(size++, Math.max(now, time), random.nextLong(), task);
     }
 
-    /** The time of the next event; the end of time if there is none. */
+    /** The time of the next event; {@link Long#MAX_VALUE} if there is none. */
     long nextTime() {
         return size == 0 ? Long.MAX_VALUE : times[0];
     }
 
-    /** Moves time on to the next event, and runs it. */
+    /** Advances the time to the next event, and runs it. */
     void runNext() {
         Runnable task = tasks[0];
         if (task == null) {
@@ -55,7 +55,7 @@ final class SimTimeline {
         task.run();
     }
 
-    /** Moves time on to {@code time}, if there is no event before. */
+    /** Advances the time to {@code time}, unless an event is due before. */
     void idleUntil(long time) {
         if (nextTime() > time) {
             now = Math.max(now, time);

@@ -13,19 +13,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The network as one life of a node sees it. */
+/** The transport of one process, on the simulated network. */
 final class SimTransport implements Transport {
 
     private static final int PAYLOAD_BYTES_MAX = 8 << 20;
 
-    private final SimProcess life;
+    private final SimProcess process;
     private final SimNetwork network;
     private final TreeMap<Integer, EnvelopeListener> listeners = new TreeMap<>();
     private final TreeMap<NodeId, Member> peers = new TreeMap<>();
     private boolean running;
 
-    SimTransport(SimProcess life, SimNetwork network, List<Member> members) {
-        this.life = life;
+    SimTransport(SimProcess process, SimNetwork network, List<Member> members) {
+        this.process = process;
         this.network = network;
         updatePeers(members);
     }
@@ -35,7 +35,7 @@ final class SimTransport implements Transport {
         if (!running || listener == null) {
             return false;
         }
-        life.run(() -> listener.onEnvelope(channel, envelope));
+        process.run(() -> listener.onEnvelope(channel, envelope));
         return true;
     }
 
@@ -58,7 +58,7 @@ final class SimTransport implements Transport {
 
     @Override
     public String address() {
-        return "sim:" + life.id();
+        return "sim:" + process.id();
     }
 
     @Override
@@ -67,9 +67,9 @@ final class SimTransport implements Transport {
         if (bytes > PAYLOAD_BYTES_MAX) {
             throw new ConsensusError.TooLarge("payload", bytes, PAYLOAD_BYTES_MAX).asException();
         }
-        life.effect(Trace.What.SEND, bytes);
-        boolean known = peers.containsKey(envelope.to()) && !envelope.to().equals(life.id());
-        if (!running || !known || !envelope.from().equals(life.id())) {
+        process.effect(Trace.What.SEND, bytes);
+        boolean known = peers.containsKey(envelope.to()) && !envelope.to().equals(process.id());
+        if (!running || !known || !envelope.from().equals(process.id())) {
             return false;
         }
         network.send(channel, envelope);
@@ -93,7 +93,7 @@ final class SimTransport implements Transport {
     public List<PeerLink> links() {
         List<PeerLink> links = new ArrayList<>();
         for (Member peer : peers.values()) {
-            if (!peer.id().equals(life.id())) {
+            if (!peer.id().equals(process.id())) {
                 links.add(link(peer));
             }
         }
@@ -110,7 +110,7 @@ final class SimTransport implements Transport {
         return new PeerLink(
                 peer.id(),
                 peer.address(),
-                running && life.isRunning(peer.id()),
+                running && process.isRunning(peer.id()),
                 0,
                 0,
                 0,

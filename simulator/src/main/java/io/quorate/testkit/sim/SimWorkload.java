@@ -63,7 +63,7 @@ final class SimWorkload {
         }
     }
 
-    /** From now on each client stops after its next success. */
+    /** Lets the clients stop as soon as one more command is decided. */
     void close() {
         closing = true;
         decidedSinceClosing = 0;
@@ -72,14 +72,17 @@ final class SimWorkload {
     /** Whether a command was decided since the last {@link #close}, and no client waits. */
     boolean isDone() {
         for (Client client : clients) {
-            if (client.life != null) {
+            if (client.process != null) {
                 return false;
             }
         }
         return decidedSinceClosing > 0;
     }
 
-    /** Requests one more success of each client, after a second round of faults. */
+    /**
+     * Restarts the clients that have stopped, until one more command is decided after a second
+     * round of faults.
+     */
     void closeAgain() {
         close();
         for (Client client : clients) {
@@ -108,9 +111,9 @@ final class SimWorkload {
                 : application.command(operation);
     }
 
-    void died(SimProcess life) {
+    void died(SimProcess process) {
         for (Client client : clients) {
-            if (client.life == life) {
+            if (client.process == process) {
                 client.lose();
             }
         }
@@ -121,7 +124,7 @@ final class SimWorkload {
         private int target;
         private int operation;
         private int inHistory;
-        private @Nullable SimProcess life;
+        private @Nullable SimProcess process;
         private boolean stopped;
 
         void think() {
@@ -138,23 +141,23 @@ final class SimWorkload {
             boolean reads = random.chance(readShare) && !closing;
             boolean snapshots = random.chance(world.swarm.snapshotShare) && !closing;
             int bytes = (int) random.between(4, world.swarm.commandBytesMax);
-            if (elsewhere || cluster.node(target).life() == null) {
+            if (elsewhere || cluster.node(target).process() == null) {
                 target = other;
             }
-            SimProcess at = cluster.node(target).life();
+            SimProcess at = cluster.node(target).process();
             ConsensusEngine engine = at == null ? null : at.engineInUse();
             if (at == null || engine == null || at.isPaused()) {
                 think();
             } else {
-                life = at;
-                at.run(() -> ask(engine, at, reads, bytes));
+                process = at;
+                at.run(() -> request(engine, at, reads, bytes));
                 if (snapshots && !at.isDead()) {
                     at.run(() -> at.takeSnapshot());
                 }
             }
         }
 
-        private void ask(ConsensusEngine engine, SimProcess at, boolean reads, int bytes) {
+        private void request(ConsensusEngine engine, SimProcess at, boolean reads, int bytes) {
             if (reads) {
                 read(engine, at);
             } else {
@@ -163,12 +166,12 @@ final class SimWorkload {
         }
 
         private void propose(ConsensusEngine engine, SimProcess at, int bytes) {
-            int mine = oracle.invoke();
-            operation = mine;
-            inHistory = history.write(Registers.of(mine), Registers.value(mine));
-            world.trace.note(What.CLIENT, target, mine, bytes);
-            at.say("is asked for operation ", mine);
-            engine.propose(command(mine, bytes))
+            int number = oracle.invoke();
+            operation = number;
+            inHistory = history.write(Registers.of(number), Registers.value(number));
+            world.trace.record(What.CLIENT, target, number, bytes);
+            at.log("is asked for operation ", number);
+            engine.propose(command(number, bytes))
                     .whenComplete(
                             (result, failure) -> {
                                 if (at.isDead()) {
@@ -176,34 +179,34 @@ final class SimWorkload {
                                 }
                                 if (failure != null || result == null) {
                                     world.fail("a proposal completed exceptionally", failure);
-                                } else if (life != at || operation != mine) {
-                                    world.fail("operation " + mine + " was answered twice");
+                                } else if (process != at || operation != number) {
+                                    world.fail("operation " + number + " was answered twice");
                                 } else {
-                                    proposed(at, mine, result);
+                                    proposed(at, number, result);
                                 }
                             });
         }
 
-        private void proposed(SimProcess at, int mine, ProposalResult result) {
+        private void proposed(SimProcess at, int number, ProposalResult result) {
             int node = at.id().value() - 1;
             if (result instanceof ProposalResult.Decided decided) {
-                at.say("acknowledges operation ", mine);
-                world.trace.note(What.CLIENT, node, mine, decided.position());
+                at.log("acknowledges operation ", number);
+                world.trace.record(What.CLIENT, node, number, decided.position());
                 history.wrote(inHistory);
-                oracle.acknowledge(node, mine, decided.position(), decided.result());
+                oracle.acknowledge(node, number, decided.position(), decided.result());
                 decidedSinceClosing++;
             } else if (result instanceof ProposalResult.Refused refused) {
-                at.say("refuses operation ", mine);
-                world.trace.note(What.CLIENT, node, mine, -1);
+                at.log("refuses operation ", number);
+                world.trace.record(What.CLIENT, node, number, -1);
                 history.refused(inHistory);
-                oracle.refuse(node, mine);
+                oracle.refuse(node, number);
                 follow(refused);
             } else {
-                at.say("does not know the outcome of operation ", mine);
-                world.trace.note(What.CLIENT, node, mine, -2);
-                oracle.leaveOpen(mine);
+                at.log("does not know the outcome of operation ", number);
+                world.trace.record(What.CLIENT, node, number, -2);
+                oracle.leaveOpen(number);
             }
-            life = null;
+            process = null;
             think();
         }
 
@@ -212,7 +215,7 @@ final class SimWorkload {
             boolean leased = readsUnderLeases && random.chance(0.7);
             operation = -1;
             int register = Registers.of(history.size());
-            int mine = history.read(register);
+            int number = history.read(register);
             engine.read(leased ? ReadMode.LEASE : ReadMode.LINEARIZABLE)
                     .whenComplete(
                             (result, failure) -> {
@@ -222,51 +225,57 @@ final class SimWorkload {
                                 if (failure != null || result == null) {
                                     world.fail("a read completed exceptionally", failure);
                                 } else {
-                                    didRead(at, floor, register, mine, result);
+                                    onReadResult(at, floor, register, number, result);
                                 }
                             });
         }
 
-        private void didRead(SimProcess at, long floor, int register, int mine, ReadResult result) {
+        private void onReadResult(
+                SimProcess at, long floor, int register, int number, ReadResult result) {
             if (result instanceof ReadResult.Ready ready) {
                 MachineState state = at.machineState();
                 if (readsUnderLeases) {
                     long duration = random.exponential(READ_NANOS);
                     world.timeline.after(
-                            duration, () -> answer(at, floor, ready, state, register, mine));
+                            duration,
+                            () -> completeRead(at, floor, ready, state, register, number));
                     return;
                 }
-                answer(at, floor, ready, state, register, mine);
+                completeRead(at, floor, ready, state, register, number);
                 return;
             }
             world.stats.count(Metric.READS_REFUSED);
-            life = null;
+            process = null;
             think();
         }
 
-        /** The value is correct, or the node says that it may be stale. */
-        private void answer(
+        /**
+         * Completes a read. Its value is checked only if the node reports that the read is still
+         * valid.
+         */
+        private void completeRead(
                 SimProcess at,
                 long floor,
                 ReadResult.Ready ready,
                 MachineState state,
                 int register,
-                int mine) {
-            if (life != at) {
+                int number) {
+            if (process != at) {
                 return;
             }
             if (at.isPaused()) {
                 world.timeline.at(
-                        at.pausedUntil(), () -> answer(at, floor, ready, state, register, mine));
+                        at.pausedUntil(),
+                        () -> completeRead(at, floor, ready, state, register, number));
                 return;
             }
             if (ready.stillValid().getAsBoolean()) {
-                history.saw(mine, state.registers().get(register));
+                history.saw(number, state.registers().get(register));
                 oracle.read(at.id().value() - 1, floor, ready.position(), state);
             } else {
                 world.stats.count(Metric.READS_REFUSED);
             }
-            life = null;
+            process = null;
             think();
         }
 
@@ -281,7 +290,7 @@ final class SimWorkload {
             if (operation >= 0) {
                 oracle.leaveOpen(operation);
             }
-            life = null;
+            process = null;
             think();
         }
     }

@@ -1,6 +1,6 @@
 package io.quorate.testkit.sim;
 
-/** Ends a simulated process, in the middle of any action. */
+/** Unwinds the stack of a simulated process that crashes in the middle of a task. */
 final class SimulatedCrash extends Error {
 
     private static final long serialVersionUID = 1L;

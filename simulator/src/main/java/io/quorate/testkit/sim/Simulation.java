@@ -53,7 +53,7 @@ public final class Simulation<M> {
         this.format = format;
     }
 
-    /** Simulates the protocol of these cores. */
+    /** Creates a simulation of the protocol that {@code cores} run. */
     public static <M> Simulation<M> of(
             SimOptions options, CoreFactory<M> cores, MessageCodec<M> codec) {
         return new Simulation<>(
@@ -61,29 +61,30 @@ public final class Simulation<M> {
     }
 
     /**
-     * The same protocol in worlds in which engines are changed while the group runs. The clients
-     * and the state machines are observed, and the cores are not.
+     * Returns this simulation with engines that are changed while the group runs. Clients and state
+     * machines are then checked, but cores are not.
      *
-     * @param changes the engines, this protocol's among them
+     * @param changes the engines to change between, including this protocol's
      */
     public Simulation<M> changing(EngineChanges changes) {
         return new Simulation<>(options, cores, codec, invariants, changes, applications, format);
     }
 
     /**
-     * The same worlds with a real state machine on every node. Its commands pass through the log,
-     * and its state through snapshots and crashes. All replicas must have equal results and states.
+     * Returns this simulation with a real state machine on every node. Its commands pass through
+     * the log, and its state through snapshots and crashes. All replicas must have equal results
+     * and states.
      */
     public Simulation<M> running(Supplier<? extends SimApplication> eachWorld) {
         return new Simulation<>(options, cores, codec, invariants, changes, eachWorld, format);
     }
 
-    /** The same worlds with nodes that repair their files, and with more damage to them. */
+    /** Returns this simulation with more damage to the disks, and with nodes that repair it. */
     public Simulation<M> repairing(LogFormat records) {
         return new Simulation<>(options, cores, codec, invariants, changes, applications, records);
     }
 
-    /** The same protocol in worlds that all have these faults, at their worst. */
+    /** Returns this simulation with these faults in every world, at their highest rates. */
     public Simulation<M> harshly(Set<Fault> faults) {
         return new Simulation<>(
                 options.withFaults(faults).harshly(),
@@ -112,7 +113,10 @@ public final class Simulation<M> {
         return ReplicaEngine.onLanes(spec, context, lanes);
     }
 
-    /** Adds a rule of the protocol; {@code eachWorld} creates an instance for each world. */
+    /**
+     * Returns this simulation with the protocol's invariant; {@code eachWorld} creates an instance
+     * for each world.
+     */
     public Simulation<M> withInvariant(Supplier<? extends ClusterInvariant<M>> eachWorld) {
         return new Simulation<>(options, cores, codec, eachWorld, changes, applications, format);
     }
@@ -135,9 +139,9 @@ public final class Simulation<M> {
      * Runs the worlds of {@code count} seeds from {@code firstSeed} on.
      *
      * @param count at least 1
-     * @return the sum of their figures
+     * @return the sum of their statistics
      * @throws IllegalArgumentException if there is no world to check
-     * @throws SimulationFailure at the first one that breaks a rule
+     * @throws SimulationFailure at the first world that breaks a rule
      */
     public SimStats check(long firstSeed, int count) {
         if (count < 1) {

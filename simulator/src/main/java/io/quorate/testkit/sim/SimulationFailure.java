@@ -2,7 +2,10 @@ package io.quorate.testkit.sim;
 
 import org.jspecify.annotations.Nullable;
 
-/** A seed whose world broke a rule. The message has the seed, the rule and the end of the trace. */
+/**
+ * Thrown when the world of a seed breaks a rule. The message has the seed, the rule and the end of
+ * the trace.
+ */
 public final class SimulationFailure extends AssertionError {
 
     private static final long serialVersionUID = 1L;

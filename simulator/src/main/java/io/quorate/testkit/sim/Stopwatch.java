@@ -15,7 +15,7 @@ final class Stopwatch {
         return System.nanoTime() - began;
     }
 
-    /** At least 1; the real time if the JVM cannot measure it. */
+    /** The processor time so far, at least 1; the real time if the JVM cannot measure it. */
     long cpuNanos() {
         return cpuBegan < 0 ? realNanos() : Math.max(1, cpu() - cpuBegan);
     }

@@ -4,8 +4,8 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * The faults of the world of a seed, and how severe they are. One world in ten has none, one in ten
- * has all of them at their worst; the others have some.
+ * The faults and rates that a seed draws for its world (swarm testing). One world in ten has no
+ * faults, one in ten has all at their highest rates, and the others have a random subset.
  */
 final class Swarm {
 
@@ -33,7 +33,7 @@ final class Swarm {
     final long partitionEveryNanos;
     final long crashEveryNanos;
     final double crashBetweenEffects;
-    final double deathAtChange;
+    final double crashAtChange;
     final long downNanos;
     final long pauseEveryNanos;
     final long pauseNanos;
@@ -78,7 +78,7 @@ final class Swarm {
         taskNanos = random.between(MICRO, 50 * MICRO);
         long quickSync = (20 * MICRO) << random.below(11);
         syncNanos = has(Fault.SLOW_DISK) ? random.between(10 * MILLI, 150 * MILLI) : quickSync;
-        deathAtChange = random.chance(0.5) ? 0 : random.between(0.02, 0.3);
+        crashAtChange = random.chance(0.5) ? 0 : random.between(0.02, 0.3);
         clients = 1 + random.below(8);
         readShare = random.chance(0.5) ? 0 : random.between(0.05, 0.6);
         snapshotShare = random.chance(0.5) ? 0 : random.between(0.005, 0.05);
@@ -89,7 +89,7 @@ final class Swarm {
         return faults.contains(fault);
     }
 
-    /** The changes that survive on the disk of a node that dies. */
+    /** Draws which unsynced changes survive a crash. */
     CrashMode crashMode(SimRandom random) {
         int drawn = random.below(POWER_LOSSES.length);
         return has(Fault.POWER_LOSS) ? POWER_LOSSES[drawn] : CrashMode.KEEP_ALL;

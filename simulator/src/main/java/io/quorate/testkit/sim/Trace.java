@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The events in a world: always as a hash, and on request as lines for people.
+ * Records the events of a world: always in a hash, and on request as readable lines.
  *
  * <p>Each line has the time, a column for each node, and the event, which happened at the node with
  * the star. A bar is a running node, a dot one that is down.
@@ -51,19 +51,21 @@ final class Trace {
         this.up = new boolean[nodes];
     }
 
-    /** Whether {@link #say} keeps its text. Callers ask this before they compose one. */
-    boolean isTold() {
+    /**
+     * Whether {@link #log} keeps its text. Callers check this before they build an expensive one.
+     */
+    boolean isEnabled() {
         return linesMax > 0;
     }
 
-    void note(What what, int node, long a, long b) {
+    void record(What what, int node, long a, long b) {
         events++;
         long mixed = hash ^ (timeline.now() * 0x9E3779B97F4A7C15L);
         mixed = SimRandom.mix(mixed + what.mark + ((long) node << 8) + a * 31);
         hash = mixed * 0xD6E8FEB86659FD93L + b;
     }
 
-    void say(int node, String text) {
+    void log(int node, String text) {
         if (linesMax == 0) {
             return;
         }

@@ -2,7 +2,10 @@ package io.quorate.testkit.sim;
 
 import org.jspecify.annotations.Nullable;
 
-/** Shared by all parts of a simulated world: its time, its trace, its figures and its end. */
+/**
+ * The state that all parts of one simulated run share: virtual time, the trace, the statistics, and
+ * the first broken rule.
+ */
 final class World {
 
     final SimRandom random;
@@ -29,12 +32,14 @@ final class World {
         application = running == null ? null : new ApplicationCheck(this, running);
     }
 
-    /** Reports a broken rule. The first one counts; the world ends after the present event. */
+    /**
+     * Reports a broken rule. Only the first one is kept, and the run stops after the current event.
+     */
     void fail(String rule, @Nullable Throwable reason) {
         if (failure == null) {
             failure = rule;
             cause = reason;
-            trace.say(-1, "BROKEN: " + rule);
+            trace.log(-1, "BROKEN: " + rule);
         }
     }
 

@@ -23,15 +23,17 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A node that gives prepared answers, one for each call, and then succeeds. */
+/**
+ * A fake server that sends prepared responses, one for each call, and lets all later calls succeed.
+ */
 public final class FakeNode implements AutoCloseable {
 
-    /** How to answer a call. */
+    /** A prepared response to a call. */
     public interface Answer {
         void to(CompletableFuture<Message> reply);
     }
 
-    /** Accepts the call, and never answers. */
+    /** Accepts the call, and never responds. */
     public static final Answer SILENCE = reply -> {};
 
     /** Reports an unknown outcome: the write may have been done. */
@@ -88,19 +90,19 @@ public final class FakeNode implements AutoCloseable {
         return writes;
     }
 
-    /** Prepares the answer of the next call that has none yet. */
+    /** Queues the response to one call. */
     public FakeNode then(Answer answer) {
         answers.add(answer);
         return this;
     }
 
-    /** Prepares the answers of the next writes that have none yet; other calls do not count. */
+    /** Queues responses that only writes take. */
     public FakeNode onWrites(Answer... inOrder) {
         writeAnswers.addAll(List.of(inOrder));
         return this;
     }
 
-    /** Prepares the answer of all calls that have none of their own. */
+    /** Sets the response to all calls for which none is queued. */
     public FakeNode always(Answer answer) {
         always = answer;
         succeeds = false;

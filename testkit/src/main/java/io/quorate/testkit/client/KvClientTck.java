@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Tests how a client handles single calls over any protocol: it finds the leader, repeats what is
- * safe to repeat, and reports the outcome of each write. Extend this class, name the protocol, and
+ * Tests how a client handles single calls over any protocol: it finds the leader, retries what is
+ * safe to retry, and reports the outcome of each write. Extend this class, name the protocol, and
  * run it as a test.
  */
 @Timeout(60)
@@ -78,7 +78,8 @@ public abstract class KvClientTck extends KvClientFixture {
         first.always(FakeNode.notLeader(second.address()));
         second.always(FakeNode.notLeader(first.address()));
         try (KvClient client = client(Duration.ofSeconds(2), first.address())) {
-            // A read, since a write whose last try gets no answer in time is rightly unknown.
+            // This is a read, since the outcome of a write whose last attempt times out is
+            // unknown.
             assertFailure(
                             client.get("default", Bytes.utf8("k"), ReadMode.LINEARIZABLE),
                             KvClientException.class)
@@ -123,7 +124,7 @@ public abstract class KvClientTck extends KvClientFixture {
     void writesLeaveANodeThatIsSilentWhileOthersStillWaitForIt() throws Exception {
         first.always(FakeNode.SILENCE);
         try (KvClient client = client(LONG, first.address(), second.address())) {
-            CompletableFuture<Long> owed = put(client);
+            CompletableFuture<Long> pending = put(client);
             await(() -> first.calls().get() == 1);
             CompletableFuture<Long> next = new CompletableFuture<>();
             await(
@@ -132,10 +133,10 @@ public abstract class KvClientTck extends KvClientFixture {
                         return next.isDone();
                     });
             assertThat(get(next)).isEqualTo(7);
-            assertThat(owed).isNotDone();
-            int asked = first.calls().get();
+            assertThat(pending).isNotDone();
+            int calls = first.calls().get();
             assertThat(get(put(client))).isEqualTo(7);
-            assertThat(first.calls()).hasValue(asked);
+            assertThat(first.calls()).hasValue(calls);
         }
     }
 
@@ -144,22 +145,22 @@ public abstract class KvClientTck extends KvClientFixture {
         first.always(FakeNode.SILENCE);
         second.then(FakeNode.notLeader(first.address()));
         try (KvClient client = client(LONG, first.address(), second.address())) {
-            CompletableFuture<Long> owed = put(client);
+            CompletableFuture<Long> pending = put(client);
             await(() -> first.calls().get() == 1);
             await(
                     () -> {
                         put(client);
                         return second.calls().get() > 0;
                     });
-            int asked = first.calls().get();
+            int calls = first.calls().get();
             await(() -> second.calls().get() > 1);
-            assertThat(first.calls()).hasValue(asked);
-            assertThat(owed).isNotDone();
+            assertThat(first.calls()).hasValue(calls);
+            assertThat(pending).isNotDone();
         }
     }
 
     @Test
-    void writeThatEndsUnknownInSilenceIsTheLastThere() throws Exception {
+    void theClientLeavesANodeAtWhichAWriteTimedOut() throws Exception {
         first.always(FakeNode.SILENCE);
         try (KvClient client = client(SHORT, first.address(), second.address())) {
             assertFailure(put(client), OutcomeUnknownException.class);
@@ -258,7 +259,7 @@ public abstract class KvClientTck extends KvClientFixture {
         }
         await(() -> first.calls().get() >= 6 * 50);
         client.close();
-        // Most of them wait; the outcome of those that the node has is unknown.
+        // Most writes wait for a retry; the outcome of those in flight is unknown.
         puts.forEach(
                 put ->
                         assertThat(failureOf(put))

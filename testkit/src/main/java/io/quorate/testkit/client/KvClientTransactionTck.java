@@ -121,12 +121,12 @@ public abstract class KvClientTransactionTck extends KvClientFixture {
                                             .thenApply(value -> body);
                                 }));
         assertThat(done).isEqualTo(new Committed<>(4, 9, List.of(), List.of()));
-        // Each attempt: a version and a read; and one call that opens the session.
+        // Each attempt gets a read version, reads and commits; one more call opens the session.
         assertThat(node.calls()).hasValue(4 * 3 + 1);
     }
 
     @Test
-    void whatWasGeneratedIsToldWithTheCommit() throws Exception {
+    void theCommitReturnsGeneratedKeysAndValues() throws Exception {
         node.onWrites(FakeNode.done(5), FakeNode.done(0x0102));
         Committed<Integer> done =
                 get(

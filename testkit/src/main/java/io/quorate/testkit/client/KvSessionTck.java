@@ -69,7 +69,9 @@ public abstract class KvSessionTck extends KvClientFixture {
         assertMark(sent.get(0), 5, 1, 0);
     }
 
-    /** If such writes kept their numbers, many of them would block the session for ever. */
+    /**
+     * If such writes kept their sequence numbers, many of them would block the session for ever.
+     */
     @Test
     void writeThatCannotBeSentTakesNoPlace() throws Exception {
         node.then(FakeNode.done(5));
@@ -106,7 +108,7 @@ public abstract class KvSessionTck extends KvClientFixture {
     }
 
     @Test
-    void openingIsRepeatedTooAndItsDoubtIsNotThatOfTheWrite() throws Exception {
+    void openingIsRetriedAndItsUnknownOutcomeIsNotThatOfTheWrite() throws Exception {
         node.then(FakeNode.DOUBT).then(FakeNode.done(6));
         try (KvClient client = client(LONG)) {
             get(put(client.session()));
@@ -124,7 +126,7 @@ public abstract class KvSessionTck extends KvClientFixture {
     }
 
     @Test
-    void verdictSettlesADoubtAndSilenceDoesNot() throws Exception {
+    void onlyADefiniteResponseResolvesAnUnknownOutcome() throws Exception {
         node.then(FakeNode.done(5)).then(FakeNode.DOUBT).then(conflict());
         try (KvClient client = client(LONG)) {
             KvSession session = client.session();
@@ -137,7 +139,8 @@ public abstract class KvSessionTck extends KvClientFixture {
             assertThat(failureOf(put(client.session())))
                     .isInstanceOf(OutcomeUnknownException.class);
         }
-        // In both parts: the opening of the session, the write in doubt, and the writes after it.
+        // Each half sends the opening of the session, the write of unknown outcome, and at least
+        // one retry.
         assertThat(node.writes()).hasSizeGreaterThanOrEqualTo(3 + 3);
     }
 

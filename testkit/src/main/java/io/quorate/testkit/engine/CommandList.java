@@ -13,12 +13,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A state machine that keeps a list of all commands except marks, and answers each with its
- * position. It checks that the engine keeps to the contract of {@link StateMachine}.
+ * A state machine that appends each command to a list, and returns its position as the result. It
+ * checks that the engine keeps to the contract of {@link StateMachine}.
  */
 public final class CommandList implements StateMachine {
 
-    /** A command that is answered, but not added to the list. */
+    /** A barrier command: it gets a result, but is not added to the list. */
     static final String MARK = "mark";
 
     private final List<String> commands = new ArrayList<>();

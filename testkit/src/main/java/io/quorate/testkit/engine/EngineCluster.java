@@ -43,7 +43,7 @@ import java.util.function.BooleanSupplier;
  */
 public final class EngineCluster implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final AtomicInteger NUMBER = new AtomicInteger();
 
     private final EngineWorld world;
@@ -179,7 +179,7 @@ public final class EngineCluster implements AutoCloseable {
         }
     }
 
-    /** Kills a node: its network goes first, so that it cannot tell others that it ends. */
+    /** Kills a node. Its transport closes first, so that it cannot notify the others. */
     public void kill(NodeId id) {
         end(node(id));
         running.remove(id);
@@ -243,7 +243,7 @@ public final class EngineCluster implements AutoCloseable {
             return node(id).engine()
                     .propose(Bytes.utf8(command))
                     .toCompletableFuture()
-                    .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+                    .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new AssertionError("interrupted", e);
@@ -254,11 +254,11 @@ public final class EngineCluster implements AutoCloseable {
 
     /**
      * Proposes a command to the present leader until it is decided, exactly once. A refused
-     * proposal is repeated at once. If the outcome is unknown, as can happen on an overloaded
+     * proposal is retried at once. If the outcome is unknown, as can happen on an overloaded
      * machine, this finds out first whether the command was decided.
      */
     public void proposeUntilDecided(String command) {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (System.nanoTime() < deadline) {
             ProposalResult result = propose(awaitLeader(), command);
             if (result instanceof ProposalResult.Decided
@@ -270,15 +270,15 @@ public final class EngineCluster implements AutoCloseable {
     }
 
     /**
-     * Whether a command of unknown outcome was decided. A mark is decided after every older command
-     * that can still be decided, so a node that has applied the mark knows.
+     * Whether a command of unknown outcome was decided. A barrier command is decided after every
+     * older command that can still be decided, so the node that has applied it has the final list.
      */
     private boolean wasDecided(String command) {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (System.nanoTime() < deadline) {
-            NodeId asked = awaitLeader();
-            if (propose(asked, CommandList.MARK) instanceof ProposalResult.Decided) {
-                return node(asked).commands().all().contains(command);
+            NodeId leader = awaitLeader();
+            if (propose(leader, CommandList.MARK) instanceof ProposalResult.Decided) {
+                return node(leader).commands().all().contains(command);
             }
         }
         throw new AssertionError("nobody knows whether " + command + " was decided; " + explain());
@@ -296,10 +296,10 @@ public final class EngineCluster implements AutoCloseable {
 
     /** Waits for a condition, and fails with the status of all nodes if it does not come. */
     public void await(String what, BooleanSupplier condition) {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() > deadline) {
-                throw new AssertionError("waited in vain for " + what + "; " + explain());
+                throw new AssertionError("timed out waiting for " + what + "; " + explain());
             }
             Thread.onSpinWait();
         }

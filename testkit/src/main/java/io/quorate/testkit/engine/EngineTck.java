@@ -37,8 +37,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests the duties of every engine, whatever its protocol: the contract of {@link ConsensusEngine}
- * on real threads. An engine that lacks a {@link Capability} only has to refuse such requests.
+ * The conformance kit for engines: tests the contract of {@link ConsensusEngine} on real threads.
+ * An engine that lacks a {@link Capability} only has to refuse such requests.
  */
 @Timeout(120)
 public abstract class EngineTck {
@@ -197,7 +197,7 @@ public abstract class EngineTck {
                 }
             }
             cluster.await(
-                    "the first node to hear of decisions",
+                    "the first node to learn of decisions",
                     () -> cluster.nodes().get(0).engine().status().decided() > 0);
         }
     }
@@ -303,25 +303,25 @@ public abstract class EngineTck {
     }
 
     @Test
-    void eventsTellTheStartTheLeaderAndTheEnd() {
+    void eventsReportTheStartTheLeaderAndTheClose() {
         EngineCluster cluster = cluster(1);
         EngineCluster.Node node = cluster.create(NodeId.of(1));
-        List<EngineEvent.Kind> heard = new CopyOnWriteArrayList<>();
+        List<EngineEvent.Kind> notified = new CopyOnWriteArrayList<>();
         node.engine()
                 .addListener(
                         event -> {
                             throw new IllegalStateException("a listener that fails");
                         });
-        node.engine().addListener(event -> heard.add(event.kind()));
+        node.engine().addListener(event -> notified.add(event.kind()));
         node.engine().start();
         node.transport().start();
         cluster.await("a leader", () -> node.engine().status().leading());
         cluster.await(
                 "the event LEADER_CHANGED to reach the listeners",
-                () -> heard.contains(EngineEvent.Kind.LEADER_CHANGED));
+                () -> notified.contains(EngineEvent.Kind.LEADER_CHANGED));
         cluster.end(node);
-        assertThat(heard).startsWith(EngineEvent.Kind.STARTED);
-        assertThat(heard).endsWith(EngineEvent.Kind.CLOSED);
+        assertThat(notified).startsWith(EngineEvent.Kind.STARTED);
+        assertThat(notified).endsWith(EngineEvent.Kind.CLOSED);
     }
 
     @Test
@@ -408,7 +408,7 @@ public abstract class EngineTck {
     }
 
     @Test
-    void aNodeThatIsFarBehindIsBroughtUpByASnapshot() {
+    void aNodeThatIsFarBehindCatchesUpByASnapshot() {
         assumeCan(Capability.SNAPSHOT);
         try (EngineCluster cluster = cluster(3).startAll()) {
             commands(20).forEach(cluster::proposeUntilDecided);
@@ -439,7 +439,7 @@ public abstract class EngineTck {
             assertThat(status.leader()).contains(leader);
             assertThat(status.membership().voters()).isEqualTo(cluster.ids());
             cluster.await(
-                    "the leader's status to tell of ten commands",
+                    "the leader's status to show ten commands",
                     () -> cluster.node(leader).engine().status().applied() >= 10);
             for (EngineCluster.Node node : cluster.nodes()) {
                 cluster.await(

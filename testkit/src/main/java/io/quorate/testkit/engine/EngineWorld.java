@@ -18,21 +18,21 @@ public interface EngineWorld {
     /** The engine. */
     EngineProvider engines();
 
-    /** Settings that let it elect a leader within about a second. */
+    /** Settings that let the engine elect a leader within about a second. */
     Map<String, String> engineSettings();
 
-    /** The transport that it uses. */
+    /** The transport that the engine uses. */
     TransportProvider transports();
 
-    /** Its settings. */
+    /** The settings of the transport. */
     default Map<String, String> transportSettings() {
         return Map.of();
     }
 
-    /** The storage that it writes to. */
+    /** The storage that the engine writes to. */
     StorageProvider storages();
 
-    /** Its settings. */
+    /** The settings of the storage. */
     default Map<String, String> storageSettings() {
         return Map.of();
     }

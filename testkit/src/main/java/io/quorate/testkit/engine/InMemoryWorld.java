@@ -19,7 +19,7 @@ public final class InMemoryWorld implements EngineWorld {
     private final EngineProvider engines;
     private final Map<String, String> engineSettings;
     private final StorageProvider storages;
-    private final CutTransports transports;
+    private final PartitionedTransports transports;
 
     /**
      * @param engines the engine under test
@@ -31,7 +31,7 @@ public final class InMemoryWorld implements EngineWorld {
         this.engines = engines;
         this.engineSettings = Map.copyOf(engineSettings);
         this.storages = Providers.storages().named(storage);
-        this.transports = new CutTransports(inMemory());
+        this.transports = new PartitionedTransports(inMemory());
     }
 
     private static TransportProvider inMemory() {

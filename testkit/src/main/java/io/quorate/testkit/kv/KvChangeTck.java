@@ -26,7 +26,10 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** The stream of changes: each one once, in order and the same on all replicas, or an error. */
+/**
+ * Tests the change stream behind watches: each change comes once, in order and equally on all
+ * replicas, or the query fails.
+ */
 abstract class KvChangeTck extends KvStoreSessionTck {
 
     @Test
@@ -114,24 +117,24 @@ abstract class KvChangeTck extends KvStoreSessionTck {
     }
 
     @Test
-    void changesAreTheSameOnARestoredStoreAndListenersHear() throws IOException {
+    void changesAreTheSameOnARestoredStoreAndListenersAreNotified() throws IOException {
         VersionedStore store = new VersionedStore(open("a"), SMALL);
-        AtomicInteger heard = new AtomicInteger();
-        store.addListener(heard::incrementAndGet);
+        AtomicInteger notified = new AtomicInteger();
+        store.addListener(notified::incrementAndGet);
         for (int i = 1; i <= 60; i++) {
             write(store, put("k" + i % 7, "" + i));
         }
-        assertThat(heard).hasValue(60);
+        assertThat(notified).hasValue(60);
 
         VersionedStore restored = new VersionedStore(open("b"), SMALL);
-        restored.addListener(heard::incrementAndGet);
+        restored.addListener(notified::incrementAndGet);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try (StateSnapshot snapshot = store.snapshot()) {
             snapshot.writeTo(out);
         }
         restored.restore(60, new ByteArrayInputStream(out.toByteArray()));
 
-        assertThat(heard).hasValue(61);
+        assertThat(notified).hasValue(61);
         assertThat(restored.changes(query("k", 21))).isEqualTo(store.changes(query("k", 21)));
         assertThat(restored.changes(query("k", 21)).changes()).hasSize(40);
         assertRefused(restored, query("k", 20), new KvError.VersionTooOld(19, 20));

@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
-/** Clearing a range: reads, watches and conflicts treat it like any other change. */
+/** Tests clearing a range: reads, watches and conflicts treat it like any other change. */
 abstract class KvClearTck extends KvChangeTck {
 
     @Test

@@ -19,8 +19,8 @@ import java.util.Random;
 import java.util.TreeMap;
 
 /**
- * A key-value store that is too simple to be wrong, and random operations for it. It compares keys
- * as hexadecimal text, so that its order does not come from the code under test.
+ * A simple reference model of a key-value store, and a generator of random operations. It compares
+ * keys as hexadecimal text, so that its order does not come from the code under test.
  */
 final class KvModel {
 
@@ -36,7 +36,9 @@ final class KvModel {
         families.put(KvStore.DEFAULT_COLUMN_FAMILY, new TreeMap<>());
     }
 
-    /** Applies a few random operations to both, and compares the outcomes. */
+    /**
+     * Applies a few random operations to the store and to this model, and compares the outcomes.
+     */
     void applyTo(KvStore store) {
         List<PositionedOperation> operations = new ArrayList<>();
         List<Boolean> done = new ArrayList<>();
@@ -183,7 +185,7 @@ final class KvModel {
         return names.get(random.nextInt(names.size()));
     }
 
-    /** From a small set, so that keys repeat; sometimes empty. */
+    /** Draws a key from a small set, so that keys repeat. It is sometimes empty. */
     private Bytes key() {
         byte[] key = new byte[random.nextInt(5)];
         for (int i = 0; i < key.length; i++) {

@@ -25,7 +25,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
-/** The queries of a {@link KvStore}. */
+/** Tests the queries of a {@link KvStore}. */
 abstract class KvReadTck extends KvWriteTck {
 
     @Test
@@ -134,7 +134,7 @@ abstract class KvReadTck extends KvWriteTck {
     }
 
     @Test
-    void cursorGoesWhereItIsToldInTheOrderOfUnsignedBytes() {
+    void cursorSeeksInTheOrderOfUnsignedBytes() {
         KvStore store = open("a");
         for (int first : new int[] {0x80, 0x7F, 0xFF, 1}) {
             apply(store, new KvOperation.Put(MAIN, bytes(first), bytes(first, 1)));
@@ -266,7 +266,7 @@ abstract class KvReadTck extends KvWriteTck {
                                     reads.incrementAndGet();
                                 }
                             });
-            // Until both have surely run at the same time.
+            // Write until the reader has certainly run concurrently.
             while ((last < 300 || reads.get() < 10) && !reading.isDone()) {
                 last++;
                 apply(store, batch(Integer.toString(last)));
@@ -304,7 +304,7 @@ abstract class KvReadTck extends KvWriteTck {
         return store;
     }
 
-    /** An empty {@code end} means none. */
+    /** Builds a range query. An empty {@code end} means no upper bound. */
     private static RangeQuery query(
             String family, String begin, String end, int limit, boolean reverse) {
         return new RangeQuery(
@@ -316,7 +316,7 @@ abstract class KvReadTck extends KvWriteTck {
                 false);
     }
 
-    /** The keys in order, and a plus sign if there are more. */
+    /** The keys that the query returns, followed by a plus sign if there are more. */
     private static String range(KvStore store, RangeQuery query) {
         StringBuilder keys = new StringBuilder();
         RangeResult result = store.range(query);

@@ -13,7 +13,7 @@ import java.io.SequenceInputStream;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
-/** Snapshots, restoring them, and digests. */
+/** Tests taking and restoring snapshots, and digests. */
 abstract class KvSnapshotTck extends KvReadTck {
 
     @Test

@@ -75,7 +75,7 @@ abstract class KvStoreFixture {
         return store;
     }
 
-    /** Opens a store of another kind, to compare with. */
+    /** Opens the in-memory store, as a reference to compare with. */
     final KvStore openReference() {
         return new MemoryKvStoreProvider()
                 .open(

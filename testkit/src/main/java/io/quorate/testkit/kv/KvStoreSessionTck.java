@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Sessions on top of the store: each command is done once. */
+/** Tests sessions on top of the store: each command is applied exactly once. */
 abstract class KvStoreSessionTck extends KvTransactionTck {
 
     @Test

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Versions and transactions on top of the store. */
+/** Tests versions and transactions on top of the store. */
 abstract class KvTransactionTck extends KvVersionFixture {
 
     /** The number of operations in a comparison with the model, for a store in memory. */
@@ -295,7 +295,7 @@ abstract class KvTransactionTck extends KvVersionFixture {
     }
 
     @Test
-    void columnFamilyThatWasMadeAgainHasNoPast() {
+    void recreatedColumnFamilyHasNoHistory() {
         VersionedStore store = store("a", SMALL);
         applyOne(store, new KvCommand.Write(create("b")));
         applyOne(store, new KvCommand.Write(put("b", "k", "first")));

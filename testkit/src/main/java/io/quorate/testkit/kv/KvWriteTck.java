@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Writing with {@link KvStore#apply} and {@link KvStore#skipTo}. */
+/** Tests writing with {@link KvStore#apply} and {@link KvStore#skipTo}. */
 abstract class KvWriteTck extends KvStoreFixture {
 
     @Test

@@ -67,7 +67,7 @@ public final class ProgramDriver {
         return ((KvOutcome.Replied) outcome).reply();
     }
 
-    /** Moves the group's time on, and deletes the keys that expire. */
+    /** Advances the group's time, and deletes the keys that expire. */
     public void pass(Duration time) {
         nowMillis += time.toMillis();
         do {

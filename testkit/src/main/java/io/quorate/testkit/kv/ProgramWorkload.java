@@ -26,9 +26,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Calls of programs for a simulated world, on the real key-value state machine. Between them come
- * ticks, plain writes, keys that expire, and repetitions of earlier calls, all with skewed clocks.
- * A repetition must get the outcome of the first call.
+ * Calls of programs for a simulated world, on the real key-value state machine. They are mixed with
+ * time ticks, plain writes, keys that expire, and retries of earlier calls, all with skewed clocks.
+ * A retry must get the outcome of the first call.
  *
  * <pre>{@code
  * simulation.running(() -> new ProgramWorkload(Programs.of(program), calls)).check(1, 100);
@@ -40,7 +40,7 @@ public final class ProgramWorkload implements SimApplication {
     private static final int SKEW_MILLIS = 100;
     private static final int KEYS = 6;
 
-    /** How many of the last calls may be repeated. */
+    /** How many of the last calls may be retried. */
     private static final int OPEN_CALLS = 8;
 
     private final Programs programs;
@@ -50,7 +50,7 @@ public final class ProgramWorkload implements SimApplication {
     private long session;
 
     /**
-     * Makes the workload of one world.
+     * Creates the workload of one world.
      *
      * @param calls draws the next call, from these random numbers alone
      */
@@ -117,7 +117,7 @@ public final class ProgramWorkload implements SimApplication {
         }
         if (outcome instanceof KvOutcome.Rejected rejected
                 && rejected.error() instanceof KvError.BadSequence) {
-            // The call was overtaken by one that has given it up.
+            // A later call overtook this one, and acknowledged its sequence number.
             return Optional.empty();
         }
         return decided.session()

@@ -98,7 +98,7 @@ final class TransactionWorkload {
         KvCommand command = new KvCommand(action(store), session(), timeMillis);
         if (command.session().isPresent()) {
             sentBefore.add(command);
-            // Soon enough that the session still has the outcome.
+            // Retry only recent commands, whose outcomes the session still has.
             if (sentBefore.size() > 8) {
                 sentBefore.remove(0);
             }
@@ -165,7 +165,9 @@ final class TransactionWorkload {
         return new Transaction(readVersion, reads, conflicts, mutations);
     }
 
-    /** Mostly a recent version, sometimes one outside the window or in the future. */
+    /**
+     * Draws a read version: mostly a recent one, sometimes one outside the window or in the future.
+     */
     private long someVersion() {
         long span = model.newest() - model.oldest() + 1;
         int choice = random.nextInt(20);
@@ -222,12 +224,12 @@ final class TransactionWorkload {
     }
 
     private Mutation mutation() {
-        Bytes room = Bytes.wrap(new byte[Mutation.STAMP_BYTES]);
+        Bytes placeholder = Bytes.wrap(new byte[Mutation.STAMP_BYTES]);
         switch (random.nextInt(9)) {
             case 0:
-                return new Mutation.PutStampedKey(family(), key().concat(room), value());
+                return new Mutation.PutStampedKey(family(), key().concat(placeholder), value());
             case 1:
-                return new Mutation.PutStampedValue(family(), key(), value().concat(room));
+                return new Mutation.PutStampedValue(family(), key(), value().concat(placeholder));
             case 2:
             case 3:
                 return new Mutation.Delete(family(), key());
@@ -238,7 +240,7 @@ final class TransactionWorkload {
         }
     }
 
-    /** Mostly small, so that the keys exist when they are read. */
+    /** Draws a range to clear. It is mostly small, so that keys are left to read. */
     private Mutation range() {
         if (random.nextInt(4) == 0) {
             KeyRange any = query().range();
@@ -274,7 +276,7 @@ final class TransactionWorkload {
         return FAMILIES.get(random.nextInt(10) < 7 ? 0 : random.nextInt(FAMILIES.size()));
     }
 
-    /** From a small set, so that keys repeat; rarely empty. */
+    /** Draws a key from a small set, so that keys repeat. It is rarely empty. */
     private Bytes key() {
         byte[] key = new byte[random.nextInt(60) == 0 ? 0 : 1 + random.nextInt(3)];
         for (int i = 0; i < key.length; i++) {

@@ -23,9 +23,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Versions, transactions and sessions, too simple to be wrong: each key with all its values, each
- * write in a list. It compares keys as hexadecimal text, so that its order is not the code's under
- * test.
+ * A simple reference model of versions, transactions and sessions. It keeps every value of each
+ * key, and a list of all writes. It compares keys as hexadecimal text, so that its order does not
+ * come from the code under test.
  */
 final class VersionedModel {
 

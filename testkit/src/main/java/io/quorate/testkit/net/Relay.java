@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 final class Relay {
 
     private static final int CHUNK_BYTES = 8 << 10;
-    private static final int CHUNKS_UNDER_WAY = 64;
+    private static final int CHUNKS_IN_FLIGHT = 64;
 
     /** Bytes in transit. An empty chunk marks the end. */
     private static final class Chunk {
@@ -44,8 +44,8 @@ final class Relay {
 
     synchronized void start(
             TrafficShaper toTarget, TrafficShaper fromTarget, Consumer<Relay> whenEnded) {
-        BlockingQueue<Chunk> there = new ArrayBlockingQueue<>(CHUNKS_UNDER_WAY);
-        BlockingQueue<Chunk> back = new ArrayBlockingQueue<>(CHUNKS_UNDER_WAY);
+        BlockingQueue<Chunk> there = new ArrayBlockingQueue<>(CHUNKS_IN_FLIGHT);
+        BlockingQueue<Chunk> back = new ArrayBlockingQueue<>(CHUNKS_IN_FLIGHT);
         threads =
                 List.of(
                         thread("read", () -> read(near, there, toTarget)),
@@ -53,7 +53,7 @@ final class Relay {
                         thread("read", () -> read(far, back, fromTarget)),
                         thread("write", () -> write(near, back, fromTarget, whenEnded)));
         threads.forEach(Thread::start);
-        // A reset may have come before there was anything to interrupt.
+        // A reset may have come before the threads existed, and so not interrupted them.
         if (near.isClosed()) {
             reset();
         }

@@ -24,7 +24,7 @@ import java.util.Set;
  */
 public final class TcpProxy implements AutoCloseable {
 
-    /** Small, so that the sender soon notices a slow link. */
+    /** The size of the socket buffers: small, so that the sender soon notices a slow link. */
     static final int BUFFER_BYTES = 32 << 10;
 
     /** The direction of bytes. */
@@ -191,7 +191,7 @@ public final class TcpProxy implements AutoCloseable {
         relays.remove(relay);
     }
 
-    /** Resets all connections and ends all threads. */
+    /** Resets all connections and stops all threads. */
     @Override
     public void close() {
         synchronized (this) {

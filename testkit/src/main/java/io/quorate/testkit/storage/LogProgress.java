@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** Listens to the progress of a log, and lets a test wait for it. */
 final class LogProgress implements LogListener {
 
-    private static final long PATIENCE_SECONDS = 30;
+    private static final long TIMEOUT_SECONDS = 30;
 
     private long durable;
     private int calls;
@@ -37,7 +37,7 @@ final class LogProgress implements LogListener {
 
     /** Waits until everything up to {@code lsn} is durable. */
     synchronized void await(long lsn) {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
         while (durable < lsn) {
             long left = deadline - System.nanoTime();
             if (left <= 0 || failure != null) {

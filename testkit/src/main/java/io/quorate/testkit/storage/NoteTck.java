@@ -9,7 +9,10 @@ import io.quorate.api.ConsensusException;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** The notes of a storage, and how a storage is recognized when it is opened again. */
+/**
+ * The conformance kit for a storage's notes (its small metadata records), and for the ids by which
+ * a reopened storage is recognized.
+ */
 public abstract class NoteTck extends StorageTck {
 
     private static final int LARGEST = 16 << 20;

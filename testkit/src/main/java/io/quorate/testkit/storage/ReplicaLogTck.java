@@ -253,14 +253,14 @@ public abstract class ReplicaLogTck extends StorageTck {
     }
 
     @Test
-    void randomLivesAgreeWithAModel() {
+    void randomRunsWithRestartsAgreeWithAModel() {
         SplittableRandom random = new SplittableRandom(20_261_121);
         TreeMap<Long, Bytes> model = new TreeMap<>();
         long next = 1;
         long first = 1;
-        for (int life = 0; life < 12; life++) {
-            LogProgress heard = new LogProgress();
-            try (ReplicaLog log = storage.openLog(0, heard)) {
+        for (int boot = 0; boot < 12; boot++) {
+            LogProgress listener = new LogProgress();
+            try (ReplicaLog log = storage.openLog(0, listener)) {
                 TreeMap<Long, Bytes> found = new TreeMap<>();
                 log.replay(found::put);
                 assertThat(found.tailMap(first)).isEqualTo(model.tailMap(first));
@@ -272,7 +272,7 @@ public abstract class ReplicaLogTck extends StorageTck {
                     }
                     assertThat(log.append(batch)).isEqualTo(next - 1);
                     if (random.nextInt(10) == 0) {
-                        heard.await(next - 1);
+                        listener.await(next - 1);
                         first = first + random.nextLong(next - first + 1);
                         log.release(first);
                         model.headMap(first).clear();

@@ -74,17 +74,17 @@ public abstract class SnapshotStoreTck extends StorageTck {
         byte[] state = state(2, 10_000);
         SnapshotInfo info = take(3, state);
         ByteArrayOutputStream joined = new ByteArrayOutputStream();
-        Bytes piece = store().read(info, 0, 777);
-        while (!piece.isEmpty()) {
-            assertThat(piece.size()).isLessThanOrEqualTo(777);
-            piece.writeTo(joined);
-            piece = store().read(info, joined.size(), 777);
+        Bytes chunk = store().read(info, 0, 777);
+        while (!chunk.isEmpty()) {
+            assertThat(chunk.size()).isLessThanOrEqualTo(777);
+            chunk.writeTo(joined);
+            chunk = store().read(info, joined.size(), 777);
         }
         assertThat(joined.toByteArray()).isEqualTo(state);
     }
 
     @Test
-    void aDraftThatIsGivenUpLeavesNothing() throws IOException {
+    void anAbortedDraftLeavesNothing() throws IOException {
         SnapshotInfo kept = take(3, state(3, 100));
         try (Draft draft = store().create(9, HEADER)) {
             draft.out().write(state(4, 100));

@@ -24,7 +24,7 @@ abstract class StorageTck {
     /** The storage under test. */
     protected abstract StorageProvider provider();
 
-    /** Its settings. */
+    /** The settings of the storage. */
     protected Map<String, String> settings() {
         return Map.of();
     }

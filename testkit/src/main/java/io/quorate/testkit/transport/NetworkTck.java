@@ -81,7 +81,7 @@ public abstract class NetworkTck {
     }
 
     @Test
-    void aConnectionThatIsResetIsMadeAgain() {
+    void aResetConnectionIsReestablished() {
         Transport one = startOne();
         sendUntilItArrives(one, TWO, "before", atTwo);
         proxy.reset();
@@ -91,7 +91,7 @@ public abstract class NetworkTck {
     }
 
     @Test
-    void aConnectionThatOnlySeemsToStandIsNoticedAndMadeAgain() {
+    void aSilentConnectionIsDetectedAndReestablished() {
         Transport one = startOne();
         sendUntilItArrives(one, TWO, "before", atTwo);
         proxy.cut(Direction.FROM_TARGET);
@@ -107,7 +107,7 @@ public abstract class NetworkTck {
     }
 
     @Test
-    void aPeerIsFoundWhereItWasAtFirstIfItIsNotWhereTheMembersHaveIt() {
+    void aPeerIsTriedAtItsInitialAddressIfItsMemberAddressFails() {
         assumeTrue(runsOptionalChecks(), "an optional check");
         List<Member> atFirst = List.of(Member.voter(TWO, two.address()));
         Transport one = rig.create(handshake(ONE), "localhost:0", atFirst, QUICK);
@@ -139,11 +139,13 @@ public abstract class NetworkTck {
     }
 
     @Test
-    void anIdleConnectionStands() {
+    void anIdleConnectionStaysOpen() {
         Transport one = startOne("keepalive_timeout", "60s");
         awaitConnected(one, TWO);
         long before = proxy.bytes(Direction.FROM_TARGET);
-        await("beats of a second", () -> proxy.bytes(Direction.FROM_TARGET) > before + 20 * 14);
+        await(
+                "a second of keepalive pings",
+                () -> proxy.bytes(Direction.FROM_TARGET) > before + 20 * 14);
         assertThat(link(one, TWO).connects()).isEqualTo(1);
         assertThat(proxy.accepted()).as("one for messages, one for bulk").isEqualTo(2);
     }
@@ -163,7 +165,7 @@ public abstract class NetworkTck {
     }
 
     @Test
-    void aPeerThatIsAwayIsNotStormed() {
+    void reconnectionAttemptsBackOff() {
         Transport one = startOne("reconnect_min", "20ms", "reconnect_max", "60s");
         awaitConnected(one, TWO);
         long before = proxy.accepted();
@@ -197,7 +199,7 @@ public abstract class NetworkTck {
         Envelope large = envelope(ONE, TWO, Bytes.wrap(new byte[50_000]));
         long before = proxy.bytes(Direction.TO_TARGET);
         await(
-                "a while of more than fits",
+                "600 kB to pass the slow link",
                 () -> {
                     one.send(Channel.BULK, large);
                     return proxy.bytes(Direction.TO_TARGET) > before + 600_000;
@@ -273,17 +275,19 @@ public abstract class NetworkTck {
         awaitConnected(one, TWO);
         awaitConnected(two, ONE);
         proxy.throttle(Direction.TO_TARGET, 1 << 20);
-        int pieces = 400;
+        int chunks = 400;
         Thread transfer =
                 new Thread(
                         () -> {
-                            Envelope piece = envelope(ONE, TWO, Bytes.wrap(new byte[100_000]));
-                            for (int i = 0; i < pieces; i++) {
-                                await("room", () -> one.send(Channel.BULK, piece) || !isUp(one));
+                            Envelope chunk = envelope(ONE, TWO, Bytes.wrap(new byte[100_000]));
+                            for (int i = 0; i < chunks; i++) {
+                                await(
+                                        "queue capacity",
+                                        () -> one.send(Channel.BULK, chunk) || !isUp(one));
                             }
                         });
         transfer.start();
-        await("the transfer to be under way", () -> bulk.get() > 0);
+        await("the transfer to start", () -> bulk.get() > 0);
         for (int i = 0; i < 20; i++) {
             String text = "round " + i;
             await(
@@ -293,7 +297,7 @@ public abstract class NetworkTck {
                         return atOne.contains(text);
                     });
         }
-        assertThat(bulk.get()).as("most of the transfer is still to come").isLessThan(pieces / 2);
+        assertThat(bulk.get()).as("most of the transfer is still to come").isLessThan(chunks / 2);
         assertThat(link(one, TWO).queued()).isPositive();
         one.close();
         awaitEnd(transfer);
@@ -341,7 +345,7 @@ public abstract class NetworkTck {
                 "the delay to be seen",
                 () -> link(one, TWO).roundTripNanos() > Duration.ofMillis(75).toNanos());
         assertThat(link(one, TWO).connects()).isEqualTo(1);
-        // Questions are no batches.
+        // Pings do not count as batches.
         assertThat(link(one, TWO).batches()).isZero();
     }
 
@@ -365,8 +369,10 @@ public abstract class NetworkTck {
         assertThat(after.batches()).isPositive().isLessThan(after.sent());
         assertThat(after.envelopesPerBatch()).isGreaterThan(1);
         await("all to be written", () -> link(one, TWO).wireBytes() > 1_000 * taken.get());
-        // Both are counted one after the other, also those of a question.
-        await("as many", () -> link(one, TWO).encodedBytes() == link(one, TWO).wireBytes());
+        // The two counters are updated one after the other, also for a ping.
+        await(
+                "both byte counters to agree",
+                () -> link(one, TWO).encodedBytes() == link(one, TWO).wireBytes());
     }
 
     @Test

@@ -44,7 +44,7 @@ public abstract class TlsTck {
 
     @TempDir Path directory;
 
-    /** Its transports are closed after each test. */
+    /** Creates the transports of a test, and closes them after it. */
     protected final TransportRig rig = new TransportRig(provider());
 
     /** The envelopes that node 2 received. */
@@ -53,7 +53,7 @@ public abstract class TlsTck {
     /** The authority that signs for all nodes. */
     protected final CertificateAuthority authority = new CertificateAuthority("test");
 
-    /** Its certificate. */
+    /** The file with the authority's certificate. */
     protected Path trust;
 
     /** The transport under test. */
@@ -91,7 +91,7 @@ public abstract class TlsTck {
         return by.issue(directory, file, "quorate://rig/node/" + node);
     }
 
-    /** Settings with that certificate. */
+    /** The settings of a transport that presents {@code issued} and trusts {@code trusted}. */
     protected Map<String, String> tls(Issued issued, Path trusted) {
         return with(
                 QUICK,
@@ -240,7 +240,7 @@ public abstract class TlsTck {
             awaitConnected(three, TWO);
             proxy.reset();
             long accepted = proxy.accepted();
-            await("further attempts", () -> proxy.accepted() > accepted + 6);
+            await("more attempts", () -> proxy.accepted() > accepted + 6);
             assertThat(link(one, TWO).connected()).isFalse();
             assertThat(link(one, TWO).connects()).isEqualTo(1);
         }
@@ -294,7 +294,7 @@ public abstract class TlsTck {
     }
 
     @Test
-    void listeningBeyondThisMachineTakesTlsOrAWordThatItIsMeant() {
+    void listeningBeyondThisMachineNeedsTlsOrTheInsecureSetting() {
         Transport open = rig.create(handshake(ONE), "0.0.0.0:0", QUICK);
         assertThatThrownBy(open::start)
                 .isInstanceOf(ConsensusException.class)

@@ -30,7 +30,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** Delivery of envelopes, and the limits on their size and number. */
+/** Tests the delivery of envelopes, and the limits on their size and number. */
 abstract class TransportDeliveryTck extends TransportFixture {
 
     @Test
@@ -217,7 +217,7 @@ abstract class TransportDeliveryTck extends TransportFixture {
         Thread ender = new Thread(() -> two.unlisten(0));
         ender.start();
         ender.join(50);
-        assertThat(ender.isAlive()).as("unlisten waits for the call under way").isTrue();
+        assertThat(ender.isAlive()).as("unlisten waits for the call in progress").isTrue();
         mayLeave.countDown();
         ender.join();
         int before = calls.get();
@@ -303,7 +303,7 @@ abstract class TransportDeliveryTck extends TransportFixture {
     }
 
     @Test
-    void whatManyThreadsSendArrivesWhole() throws InterruptedException {
+    void envelopesOfManyThreadsArriveIntact() throws InterruptedException {
         Arrivals atTwo = new Arrivals();
         Transport one = started(ONE, new Arrivals());
         Transport two = started(TWO, atTwo);
@@ -320,7 +320,7 @@ abstract class TransportDeliveryTck extends TransportFixture {
                                     Arrays.fill(bytes, fill);
                                     Envelope next = envelope(ONE, TWO, Bytes.wrap(bytes));
                                     sent.add(next);
-                                    await("room", () -> one.send(Channel.MESSAGES, next));
+                                    await("queue capacity", () -> one.send(Channel.MESSAGES, next));
                                 }
                             }));
         }

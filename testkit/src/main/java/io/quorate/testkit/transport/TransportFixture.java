@@ -23,7 +23,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 
-/** Makes the transports of a test, introduces them to each other, and closes them after it. */
+/** Creates the transports of a test, introduces them to each other, and closes them after it. */
 abstract class TransportFixture {
 
     private final List<Transport> open = new ArrayList<>();
@@ -39,7 +39,7 @@ abstract class TransportFixture {
         return false;
     }
 
-    /** Its settings at the node with this handshake. */
+    /** The transport's settings at the node with this handshake. */
     protected Map<String, String> settings(Handshake handshake) {
         return Map.of();
     }
@@ -115,7 +115,7 @@ abstract class TransportFixture {
         try {
             if (!latch.await(30, TimeUnit.SECONDS)) {
                 throw new AssertionError(
-                        "waited 30 s in vain for the test to let the listener go on");
+                        "timed out after 30 s waiting for the test to release the listener");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -25,7 +25,9 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
-/** How peers are found, refused, moved and forgotten. */
+/**
+ * Tests how a transport connects to, refuses and removes peers, and follows their address changes.
+ */
 abstract class TransportPeerTck extends TransportDeliveryTck {
 
     @Test
@@ -90,7 +92,7 @@ abstract class TransportPeerTck extends TransportDeliveryTck {
         one.updatePeers(List.of(Member.voter(TWO, two.address())));
         two.updatePeers(List.of(Member.voter(ONE, one.address())));
         await(
-                "the refusal to be told",
+                "the refusal to be reported",
                 () -> {
                     one.send(Channel.MESSAGES, envelope(ONE, TWO, "hello"));
                     return isRefused(link(one, TWO), expected, found);

@@ -53,7 +53,7 @@ public final class TransportRig implements AutoCloseable {
     private final TransportProvider provider;
     private final List<Transport> open = new ArrayList<>();
 
-    /** Starts without transports. Those of {@code provider} are created on request. */
+    /** Creates a rig without transports. It creates them with {@code provider} on request. */
     public TransportRig(TransportProvider provider) {
         this.provider = provider;
     }
@@ -89,12 +89,12 @@ public final class TransportRig implements AutoCloseable {
         return all;
     }
 
-    /** Creates a transport without a listener, and does not start it; closed with this. */
+    /** Creates a transport without a listener, and does not start it. The rig closes it. */
     public Transport create(Handshake handshake, String address, Map<String, String> settings) {
         return create(handshake, address, List.of(), settings);
     }
 
-    /** Creates a transport as {@link #create(Handshake, String, Map)} does, with first peers. */
+    /** Creates a transport as {@link #create(Handshake, String, Map)} does, with initial peers. */
     public Transport create(
             Handshake handshake, String address, List<Member> peers, Map<String, String> settings) {
         Transport transport =
@@ -109,7 +109,7 @@ public final class TransportRig implements AutoCloseable {
         return transport;
     }
 
-    /** Starts a transport at a free port, without peers; closed with this. */
+    /** Starts a transport at a free port, without peers. The rig closes it. */
     public Transport start(NodeId node, EnvelopeListener listener, Map<String, String> settings) {
         Transport transport = create(handshake(node), "localhost:0", settings);
         transport.listen(0, listener);
@@ -150,7 +150,7 @@ public final class TransportRig implements AutoCloseable {
         long deadline = System.nanoTime() + Duration.ofSeconds(30).toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() > deadline) {
-                throw new AssertionError("waited 30 s in vain for " + what);
+                throw new AssertionError("timed out after 30 s waiting for " + what);
             }
             Thread.onSpinWait();
         }

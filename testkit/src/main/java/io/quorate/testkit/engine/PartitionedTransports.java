@@ -14,19 +14,19 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Transports of another provider, which lose what is sent between nodes that are cut off. */
-final class CutTransports implements TransportProvider {
+/** Wraps the transports of another provider, and drops the envelopes between partitioned nodes. */
+final class PartitionedTransports implements TransportProvider {
 
-    private final TransportProvider whole;
+    private final TransportProvider delegate;
     private final Set<Cut> cuts = ConcurrentHashMap.newKeySet();
 
     private record Cut(NodeId from, NodeId to) {}
 
-    CutTransports(TransportProvider whole) {
-        this.whole = whole;
+    PartitionedTransports(TransportProvider delegate) {
+        this.delegate = delegate;
     }
 
-    /** Loses all that goes between {@code node} and each of {@code others}, both ways. */
+    /** Drops all envelopes between {@code node} and each of {@code others}, in both directions. */
     void isolate(NodeId node, List<NodeId> others) {
         for (NodeId other : others) {
             cuts.add(new Cut(node, other));
@@ -41,34 +41,34 @@ final class CutTransports implements TransportProvider {
 
     @Override
     public String name() {
-        return whole.name();
+        return delegate.name();
     }
 
     @Override
     public String description() {
-        return whole.description();
+        return delegate.description();
     }
 
     @Override
     public List<Setting> settings() {
-        return whole.settings();
+        return delegate.settings();
     }
 
     @Override
     public boolean crossesProcesses() {
-        return whole.crossesProcesses();
+        return delegate.crossesProcesses();
     }
 
     @Override
     public Transport create(TransportContext context) {
-        return new CutTransport(whole.create(context));
+        return new PartitionedTransport(delegate.create(context));
     }
 
-    private final class CutTransport implements Transport {
+    private final class PartitionedTransport implements Transport {
 
         private final Transport transport;
 
-        CutTransport(Transport transport) {
+        PartitionedTransport(Transport transport) {
             this.transport = transport;
         }
 

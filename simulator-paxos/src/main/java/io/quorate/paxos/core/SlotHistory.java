@@ -9,12 +9,14 @@ import java.util.Set;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** One slot on all nodes and in all its ballots, and the rules for it. */
-final class SlotStory {
+/**
+ * The history of one slot across all nodes and ballots. Checks that at most one value is chosen.
+ */
+final class SlotHistory {
 
     /** A value that was proposed in a ballot, and the nodes that have it. */
     private record Proposal(
-            long ballot, long digest, long era, Set<NodeId> writers, Set<NodeId> keepers) {}
+            long ballot, long digest, long era, Set<NodeId> writers, Set<NodeId> synced) {}
 
     private final long slot;
     private final List<Proposal> proposals = new ArrayList<>(1);
@@ -24,7 +26,7 @@ final class SlotStory {
 
     private @Nullable Long chosen;
 
-    SlotStory(long slot) {
+    SlotHistory(long slot) {
         this.slot = slot;
     }
 
@@ -51,8 +53,8 @@ final class SlotStory {
     /** A record of a node has become durable. */
     void durable(Item item, NodeId node, Configuration governing) {
         Proposal proposal = proposal(item);
-        proposal.keepers().add(node);
-        if (!governing.quorums().canAccept(governing.mask(proposal.keepers()))) {
+        proposal.synced().add(node);
+        if (!governing.quorums().canAccept(governing.mask(proposal.synced()))) {
             return;
         }
         if (settled == null || settled.ballot() > item.ballot()) {

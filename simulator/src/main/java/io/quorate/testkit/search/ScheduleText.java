@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Locale;
 
 /** Describes a schedule, with one line for each step. */
-final class Story<M> {
+final class ScheduleText<M> {
 
     private final Packets<M> packets;
 
-    Story(Packets<M> packets) {
+    ScheduleText(Packets<M> packets) {
         this.packets = packets;
     }
 
@@ -32,13 +32,13 @@ final class Story<M> {
         String slow = action.slow() ? ", and its disk is slow" : "";
         return switch (action.kind()) {
             case DELIVERY ->
-                    "takes from node "
+                    "receives from node "
                             + packets.get(action.number()).from()
                             + " "
                             + packets.message(action.number())
                             + (step.again() ? ", which will come again" : "")
                             + slow;
-            case ELECTION -> "has heard of no leader for too long" + slow;
+            case ELECTION -> "has an election timeout" + slow;
             case PULSE -> "sees a little time pass" + slow;
             case PROPOSAL -> "is handed command c" + action.number() + slow;
             case SYNC ->
