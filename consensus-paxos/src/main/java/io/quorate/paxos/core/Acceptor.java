@@ -11,7 +11,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The promises and accepted values of this node: the durable part of the protocol.
@@ -23,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Invariant: a slot is handed on only when no restart can bring back another value in it. So
  * after a restart, the remaining values up to the state machine's position are the chosen ones.
  */
-final class Acceptor implements Records.Reader {
+final class Acceptor implements Records.Replay {
 
     private final PaxosConfig config;
     private final SlotTable slots;
@@ -69,22 +68,9 @@ final class Acceptor implements Records.Reader {
     }
 
     @Override
-    public void accepted(Item item) {
-        promised(item.ballot());
-        replayed(item);
-    }
-
-    @Override
-    public void chosen(Item item) {
-        Slot slot = replayed(item);
-        if (slot != null) {
-            slot.chosen = true;
-        }
-    }
-
-    private @Nullable Slot replayed(Item item) {
+    public void onValue(Item item, boolean isChosen) {
         if (item.slot() <= trimmed) {
-            return null;
+            return;
         }
         Slot slot = slots.getOrCreate(item.slot());
         boolean isSame = slot.holds(item.value());
@@ -102,11 +88,11 @@ final class Acceptor implements Records.Reader {
         slot.ballot = item.ballot();
         slot.era = item.era();
         slot.lsn = newestLsn;
-        return slot;
+        slot.chosen |= isChosen;
     }
 
     @Override
-    public void checkpoint(long promisedThen, long trimmedThen, long decidedThen) {
+    public void onCheckpoint(long trimmedThen, long decidedThen) {
         check(
                 trimmedThen >= trimmed,
                 "trimmed only below a snapshot: a checkpoint at %d follows one at %d",
@@ -117,7 +103,7 @@ final class Acceptor implements Records.Reader {
                 "trimmed only below a snapshot: a checkpoint at %d trims up to %d",
                 decidedThen,
                 trimmedThen);
-        promised(promisedThen);
+
         trimTo(trimmedThen);
         checkpointDecided = decidedThen;
         checkpointLsn = newestLsn;

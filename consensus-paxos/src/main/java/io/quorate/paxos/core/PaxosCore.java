@@ -9,24 +9,6 @@ import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeId;
 import io.quorate.api.ReadMode;
 import io.quorate.api.SnapshotInfo;
-import io.quorate.paxos.core.PaxosMessage.Accept;
-import io.quorate.paxos.core.PaxosMessage.Accepted;
-import io.quorate.paxos.core.PaxosMessage.Fetch;
-import io.quorate.paxos.core.PaxosMessage.LeadNow;
-import io.quorate.paxos.core.PaxosMessage.Learn;
-import io.quorate.paxos.core.PaxosMessage.Learned;
-import io.quorate.paxos.core.PaxosMessage.Nack;
-import io.quorate.paxos.core.PaxosMessage.Prepare;
-import io.quorate.paxos.core.PaxosMessage.PriorityQuery;
-import io.quorate.paxos.core.PaxosMessage.PriorityReply;
-import io.quorate.paxos.core.PaxosMessage.Probe;
-import io.quorate.paxos.core.PaxosMessage.ProbeReply;
-import io.quorate.paxos.core.PaxosMessage.Promise;
-import io.quorate.paxos.core.PaxosMessage.QuorumRead;
-import io.quorate.paxos.core.PaxosMessage.QuorumReadReply;
-import io.quorate.paxos.core.PaxosMessage.ReadIndex;
-import io.quorate.paxos.core.PaxosMessage.ReadIndexReply;
-import io.quorate.paxos.core.PaxosMessage.Values;
 import io.quorate.runtime.CoreFactory.CoreContext;
 import io.quorate.runtime.CoreStatus;
 import io.quorate.runtime.Effects;
@@ -46,7 +28,7 @@ import java.util.SplittableRandom;
  * quorum, once for all slots. It proposes the reported values again, fills holes, and then decides
  * each slot with an accept quorum, in any order. The state machine gets the slots in order.
  */
-public final class PaxosCore implements ProtocolCore<PaxosMessage>, PaxosMessage.Handler {
+public final class PaxosCore implements ProtocolCore<PaxosMessage> {
 
     private final NodeState node;
     private final Acceptor acceptor;
@@ -56,11 +38,11 @@ public final class PaxosCore implements ProtocolCore<PaxosMessage>, PaxosMessage
     private final LeasePromise leasePromise;
     private final ElectionTimer timer;
     private final LeadershipTransfer transfer;
-    private final PriorityTakeover takeover;
+
     private final MemberChange memberChange;
     private final Reads reads;
     private final Roles roles;
-    private final Voting voting;
+    private final Receiver receiver;
     private final CatchUp catchUp;
     private final StatusReport report;
 
@@ -93,7 +75,7 @@ public final class PaxosCore implements ProtocolCore<PaxosMessage>, PaxosMessage
         Support support = new Support(acceptor, node.clock(), leasePromise);
         this.timer = new ElectionTimer(node, leader, support, random);
         this.transfer = new LeadershipTransfer(node, tick);
-        this.takeover = new PriorityTakeover(node, leader, transfer);
+        PriorityTakeover takeover = new PriorityTakeover(node, leader, transfer);
         this.memberChange = new MemberChange(config, rule, tick);
         this.reads = new Reads(node, leader, leasePromise, tick, life);
         PreparePhase preparing = new PreparePhase(node);
@@ -110,7 +92,8 @@ public final class PaxosCore implements ProtocolCore<PaxosMessage>, PaxosMessage
                         takeover,
                         memberChange,
                         reads);
-        this.voting = new Voting(node, support, leasePromise, timer, roles);
+        Voting voting = new Voting(node, support, leasePromise, timer, roles);
+        this.receiver = new Receiver(timer, voting, roles, takeover, catchUp, reads);
         this.report = new StatusReport(node, leader, timer, preparing, catchUp);
     }
 
@@ -173,7 +156,7 @@ public final class PaxosCore implements ProtocolCore<PaxosMessage>, PaxosMessage
 
     @Override
     public void onReceived(NodeId from, PaxosMessage message, Effects<PaxosMessage> effects) {
-        message.dispatch(this, from, effects);
+        message.dispatch(receiver, from, effects);
     }
 
     @Override
@@ -278,106 +261,6 @@ public final class PaxosCore implements ProtocolCore<PaxosMessage>, PaxosMessage
     public void onSnapshotSent(
             NodeId to, SnapshotInfo snapshot, boolean complete, Effects<PaxosMessage> effects) {
         // A node that still lacks slots asks again.
-    }
-
-    // ---- messages: elections ----
-
-    @Override
-    public void onProbe(NodeId from, Probe probe, Effects<PaxosMessage> effects) {
-        timer.onProbe(from, probe, effects);
-    }
-
-    @Override
-    public void onProbeReply(NodeId from, ProbeReply reply, Effects<PaxosMessage> effects) {
-        roles.onProbeReply(from, reply, effects);
-    }
-
-    @Override
-    public void onPrepare(NodeId from, Prepare prepare, Effects<PaxosMessage> effects) {
-        voting.onPrepare(from, prepare, effects);
-    }
-
-    @Override
-    public void onPromise(NodeId from, Promise promise, Effects<PaxosMessage> effects) {
-        roles.onPromise(from, promise, effects);
-    }
-
-    @Override
-    public void onFetch(NodeId from, Fetch fetch, Effects<PaxosMessage> effects) {
-        voting.onFetch(from, fetch, effects);
-    }
-
-    @Override
-    public void onValues(NodeId from, Values values, Effects<PaxosMessage> effects) {
-        roles.onValues(values, effects);
-    }
-
-    @Override
-    public void onLeadNow(NodeId from, LeadNow request, Effects<PaxosMessage> effects) {
-        roles.onLeadNow(from, request, effects);
-    }
-
-    @Override
-    public void onPriorityQuery(NodeId from, PriorityQuery query, Effects<PaxosMessage> effects) {
-        takeover.onPriorityQuery(from, query, effects);
-    }
-
-    @Override
-    public void onPriorityReply(NodeId from, PriorityReply reply, Effects<PaxosMessage> effects) {
-        takeover.onPriorityReply(from, reply);
-    }
-
-    // ---- messages: proposals ----
-
-    @Override
-    public void onAccept(NodeId from, Accept accept, Effects<PaxosMessage> effects) {
-        voting.onAccept(from, accept, effects);
-    }
-
-    @Override
-    public void onAccepted(NodeId from, Accepted accepted, Effects<PaxosMessage> effects) {
-        roles.onAccepted(from, accepted, effects);
-    }
-
-    @Override
-    public void onNack(NodeId from, Nack nack, Effects<PaxosMessage> effects) {
-        roles.onNack(nack, effects);
-    }
-
-    // ---- messages: learning ----
-
-    @Override
-    public void onLearn(NodeId from, Learn learn, Effects<PaxosMessage> effects) {
-        catchUp.onLearn(from, learn, effects);
-    }
-
-    @Override
-    public void onLearned(NodeId from, Learned learned, Effects<PaxosMessage> effects) {
-        catchUp.onLearned(from, learned, effects);
-        roles.onLearned();
-    }
-
-    // ---- messages: reads ----
-
-    @Override
-    public void onReadIndex(NodeId from, ReadIndex ask, Effects<PaxosMessage> effects) {
-        reads.onReadIndex(from, ask, effects);
-    }
-
-    @Override
-    public void onReadIndexReply(NodeId from, ReadIndexReply reply, Effects<PaxosMessage> effects) {
-        reads.onReadIndexReply(from, reply, effects);
-    }
-
-    @Override
-    public void onQuorumRead(NodeId from, QuorumRead ask, Effects<PaxosMessage> effects) {
-        reads.onQuorumRead(from, ask, effects);
-    }
-
-    @Override
-    public void onQuorumReadReply(
-            NodeId from, QuorumReadReply reply, Effects<PaxosMessage> effects) {
-        reads.onQuorumReadReply(from, reply, effects);
     }
 
     // ---- status ----

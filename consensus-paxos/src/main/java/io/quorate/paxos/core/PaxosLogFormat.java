@@ -89,7 +89,7 @@ public final class PaxosLogFormat implements LogFormat {
     }
 
     /** The promise and the checkpoint at the end of a log. */
-    private static final class Replay implements Records.Reader {
+    private static final class Replay implements Records.Replay {
 
         private long promised;
         private long trimmed;
@@ -101,18 +101,12 @@ public final class PaxosLogFormat implements LogFormat {
         }
 
         @Override
-        public void accepted(Item item) {
-            promised(item.ballot());
+        public void onValue(Item item, boolean isChosen) {
+            // valuesAfter selects the values, since it keeps their records.
         }
 
         @Override
-        public void chosen(Item item) {
-            // A value that was learned promises nothing.
-        }
-
-        @Override
-        public void checkpoint(long promisedThen, long trimmedThen, long decidedThen) {
-            promised(promisedThen);
+        public void onCheckpoint(long trimmedThen, long decidedThen) {
             trimmed = trimmedThen;
             decided = decidedThen;
         }

@@ -39,6 +39,38 @@ final class Records {
         void checkpoint(long promised, long trimmed, long decided);
     }
 
+    /**
+     * A reader that rebuilds the acceptor's state, at a restart or for the repair of a log. It
+     * holds the rules for which records raise the promise.
+     */
+    interface Replay extends Reader {
+
+        /** A slot has a value. A later record for the same slot replaces it. */
+        void onValue(Item item, boolean isChosen);
+
+        /** The positions of a checkpoint; see {@link #checkpoint}. */
+        void onCheckpoint(long trimmed, long decided);
+
+        /** Accepting a value also promises its ballot. */
+        @Override
+        default void accepted(Item item) {
+            promised(item.ballot());
+            onValue(item, false);
+        }
+
+        /** Learning a value promises nothing. */
+        @Override
+        default void chosen(Item item) {
+            onValue(item, true);
+        }
+
+        @Override
+        default void checkpoint(long promised, long trimmed, long decided) {
+            promised(promised);
+            onCheckpoint(trimmed, decided);
+        }
+    }
+
     static Bytes promised(long ballot) {
         return Bytes.wrap(
                 ByteBuffer.allocate(1 + Long.BYTES).put(PROMISED).putLong(ballot).array());
