@@ -134,6 +134,10 @@ final class Changes {
 
     void dropFamily(String name) {
 
+        Invariant.check(
+                !name.equals(Layout.FAMILY),
+                "version %d drops the history and the sessions",
+                position);
         add(new KvOperation.DropColumnFamily(name));
         families.put(name, new Overlay(true));
     }

@@ -2,7 +2,6 @@ package io.quorate.kv.state;
 
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -54,7 +53,12 @@ final class Families {
 
     /** The incarnation of a column family that exists. */
     long incarnation(String name) {
-        return Objects.requireNonNull(incarnations.get(name));
+        Long incarnation = incarnations.get(name);
+        if (incarnation == null) {
+            throw new IllegalStateException(
+                    "column family '" + name + "' is used, but does not exist");
+        }
+        return incarnation;
     }
 
     /** The name of an incarnation; null if it was dropped. */

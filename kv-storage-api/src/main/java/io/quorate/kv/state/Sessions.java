@@ -129,6 +129,11 @@ final class Sessions {
                 id,
                 sequence);
         Invariant.check(
+                sequence - session.acknowledged <= SessionCall.SEQUENCES_OPEN_MAX,
+                "session %d keeps outcome %d, too far above the acknowledged ones",
+                id,
+                sequence);
+        Invariant.check(
                 !session.outcomes.containsKey(sequence),
                 "session %d has executed command %d twice",
                 id,

@@ -62,10 +62,21 @@ final class StateWriter {
         TreeMap<String, Long> stored = StateRecords.families(view);
         families.reset(stored);
         StateRecords.requireVersioned(view, stored);
+        for (long created : stored.values()) {
+            Invariant.check(
+                    created <= view.position(),
+                    "version %d has created a column family, but the store is at position %d",
+                    created,
+                    view.position());
+        }
         hasStateFamily = StateRecords.exist(view);
         history.load(view);
         sessions.load(view, meta.nowMillis());
         programs.load(view);
+        Invariant.check(
+                meta.hasPrograms() == !programs.used().isEmpty(),
+                "the metadata of the state disagrees with its %d records of programs",
+                programs.used().size());
         programs.publish(meta.nowMillis());
         return meta;
     }

@@ -127,6 +127,7 @@ final class Transactions {
 
     /** Writes all changes of a draft. Those of clients' keys become one version of the history. */
     void write(long version, Draft draft, Changes changes) {
+        Invariant.check(draft.isWritable(), "version %d stores the draft of a query", version);
         tables.write(draft, changes);
         Map<Place, Optional<Bytes>> values = new LinkedHashMap<>();
         draft.families()

@@ -102,6 +102,16 @@ final class VersionHistory {
                 !meta.hasDeferred() || defersWrites(),
                 "the state has deferred writes since version %d, but its store does not defer writes",
                 meta.firstDeferred());
+        Invariant.check(
+                meta.deletedThrough() <= oldest,
+                "the stored history begins above version %d, but version %d is readable",
+                meta.deletedThrough(),
+                oldest);
+        Invariant.check(
+                meta.firstDeferred() <= meta.newestPacked(),
+                "writes are deferred since version %d, but the packs end at version %d",
+                meta.firstDeferred(),
+                meta.newestPacked());
         kept = new KeptVersions();
         expired.clear();
         ranges.clear();

@@ -101,6 +101,7 @@ class InvariantTest {
     @Test
     void columnFamilies() {
         assertViolates("that exists", () -> families.add(MAIN, 1));
+        assertViolates("does not exist", () -> families.incarnation("other"));
         assertViolates("two column families", () -> families.add("other", 0));
         assertViolates("is dropped", () -> families.remove("other"));
         assertViolates("is dropped", () -> families.remove(MAIN));
@@ -110,6 +111,11 @@ class InvariantTest {
     void batch() {
         assertViolates("from position 1 to 1", () -> changes.moveTo(1));
         assertViolates("reserves -1", () -> changes.reserve(-1));
+        assertViolates("drops the history", () -> changes.dropFamily(Layout.FAMILY));
+        Draft ofQuery = store.read(view -> Draft.ofQuery(StateView.load(view)));
+        assertViolates(
+                "draft of a query",
+                () -> new Transactions(history, new Tables(), families).write(1, ofQuery, changes));
         assertViolates("no command", () -> new Changes(store, families, history).put(KEY, KEY));
     }
 
@@ -158,6 +164,9 @@ class InvariantTest {
         SessionCall second = new SessionCall(1, 2, 1);
         sessions.begin(second, changes);
         sessions.finish(second, done, changes);
+        assertViolates(
+                "too far above",
+                () -> sessions.finish(new SessionCall(1, 2_000, 1), done, changes));
         assertViolates("command 2 twice", () -> sessions.finish(second, done, changes));
         assertViolates(
                 "acknowledged outcome 1",
@@ -174,6 +183,24 @@ class InvariantTest {
         assertRefused(
                 "does not defer",
                 put(state, Layout.PACKED_META, new PackedMeta(UPGRADED, 0, 3, 3).encode()));
+        assertRefused(
+                "begins above version 3",
+                put(state, Layout.PACKED_META, new PackedMeta(Meta.NEW, 3, 3, 0).encode()));
+        assertRefused(
+                "0 records of programs",
+                put(state, Layout.META, new Meta(0, 0, true, false).encode()));
+        assertRefused(
+                "version 10 has created",
+                new KvOperation.CreateColumnFamily("a"),
+                put(state, Layout.family("a"), Layout.number(10)));
+        KvStore deferring =
+                MemoryStores.deferring(
+                        storeWith(
+                                put(
+                                        state,
+                                        Layout.PACKED_META,
+                                        new PackedMeta(UPGRADED, 0, 3, 4).encode())));
+        assertViolates("packs end at version 3", () -> new VersionedStore(deferring));
         assertRefused("ends at another version", put(state, Layout.history(4), pack(3)));
         assertRefused(
                 "overlaps",
