@@ -1,4 +1,7 @@
-/** The key-value contract: operations, their encoding, stores, and a store in memory. */
+/**
+ * The key-value contract: operations and their encoding, the store SPI with an in-memory store, and
+ * the replicated state machine.
+ */
 module io.quorate.kv {
     requires transitive io.quorate.api;
     requires static transitive org.jspecify;

@@ -3,10 +3,11 @@ package io.quorate.kv;
 import java.util.List;
 
 /**
- * All changes that a {@link ChangeQuery} asks for, up to a version.
+ * One page of the changes that match a {@link ChangeQuery}.
  *
- * @param changes in the order of their versions, and within one in that of the transaction
- * @param throughVersion all changes up to this version are included; the next page begins one above
+ * @param changes ordered by version, and within a version in the order of its transaction
+ * @param throughVersion all changes up to this version are included; the next page begins at the
+ *     following version
  */
 public record ChangePage(List<KvChange> changes, long throughVersion) {
     public ChangePage {

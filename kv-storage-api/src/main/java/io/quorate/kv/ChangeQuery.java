@@ -3,10 +3,10 @@ package io.quorate.kv;
 import io.quorate.api.Bytes;
 
 /**
- * Asks for the changes of a column family, from a version on.
+ * A request for the changes of a column family, starting at a version.
  *
  * @param columnFamily the column family
- * @param prefix the prefix of their keys
+ * @param prefix only changes of keys with this prefix are returned
  * @param fromVersion the first version to read, from 1 up
  */
 public record ChangeQuery(String columnFamily, Bytes prefix, long fromVersion) {
@@ -14,7 +14,7 @@ public record ChangeQuery(String columnFamily, Bytes prefix, long fromVersion) {
     /**
      * Checks the version.
      *
-     * @throws KvException with {@link KvError.Invalid} if it is not from 1 up
+     * @throws KvException with {@link KvError.Invalid} if it is below 1
      */
     public ChangeQuery {
         if (fromVersion < 1) {

@@ -8,7 +8,9 @@ import java.util.regex.Pattern;
 /** The rules for column families, which are the same in every store. */
 public final class ColumnFamilies {
 
-    /** The longest name. All its characters take one byte. */
+    /**
+     * The maximum length of a name. Names are ASCII, so this is also their maximum size in bytes.
+     */
     public static final int NAME_BYTES_MAX = 64;
 
     /** The first character of the names of column families that clients do not see. */
@@ -19,12 +21,15 @@ public final class ColumnFamilies {
 
     private ColumnFamilies() {}
 
-    /** Whether clients do not see the column family. */
+    /** Whether the column family is hidden from clients. */
     public static boolean isHidden(String name) {
         return name.startsWith(HIDDEN_PREFIX);
     }
 
-    /** Why an operation cannot be done if these families exist; empty if it can. */
+    /**
+     * The error that an operation gets if exactly the {@code existing} column families exist; empty
+     * if it is valid.
+     */
     public static Optional<KvError> problem(KvOperation operation, Set<String> existing) {
         return operation.dispatch(new Check(existing));
     }

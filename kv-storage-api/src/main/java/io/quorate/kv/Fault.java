@@ -9,26 +9,26 @@ import java.util.Optional;
  *
  * @param kind the kind of fault
  * @param on the operations that it affects; absent for all that this kind can affect
- * @param probability that an operation is affected, from 0 to 1; 0 ends the fault
+ * @param probability that an operation is affected, from 0 to 1; 0 clears the fault
  * @param duration how long it lasts, from now on
  */
 public record Fault(Kind kind, Optional<Operation> on, double probability, Duration duration) {
 
-    /** The faults that an operation can suffer. */
+    /** The kinds of fault. */
     public enum Kind {
-        /** A read times out. A write is done, but its outcome is reported as unknown. */
+        /** A read times out. A write is executed, but its outcome is reported as unknown. */
         TIMEOUT,
-        /** A transaction is refused as if it conflicted. Hits only commits. */
+        /** A transaction is refused as if it conflicted. Affects only commits. */
         CONFLICT,
-        /** The stored data is reported as damaged. Nothing is done. */
+        /** The stored data is reported as damaged. The operation is not executed. */
         CORRUPTION,
-        /** The node cannot be reached. Nothing is done. */
+        /** The node cannot be reached. The operation is not executed. */
         NETWORK
     }
 
-    /** The kinds of operation that a fault can hit. */
+    /** The kinds of operation that a fault can affect. */
     public enum Operation {
-        /** A single change, or a command about sessions. */
+        /** A single write, or a command that opens or ends a session. */
         WRITE,
         COMMIT,
         GET,
@@ -59,8 +59,8 @@ public record Fault(Kind kind, Optional<Operation> on, double probability, Durat
                                     + " ms is not from 0 to "
                                     + DURATION_MAX.toMillis()));
         }
-        boolean isOfCommits = on.isEmpty() || on.get() == Operation.COMMIT;
-        if (kind == Kind.CONFLICT && !isOfCommits) {
+        boolean affectsCommits = on.isEmpty() || on.get() == Operation.COMMIT;
+        if (kind == Kind.CONFLICT && !affectsCommits) {
             throw new KvException(new KvError.Invalid("only a commit can conflict"));
         }
     }

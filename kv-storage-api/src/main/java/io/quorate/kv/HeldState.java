@@ -3,19 +3,19 @@ package io.quorate.kv;
 import java.util.function.Function;
 
 /**
- * The state of a store as of one moment. It stays as it was while operations are applied. It ends
- * with the store, or when another state is restored. Can be used by any thread.
+ * A point-in-time view of a store, which does not change while operations are applied. It becomes
+ * invalid when the store is closed or restored from a snapshot. Any thread may use it.
  */
 public interface HeldState extends AutoCloseable {
 
     /**
      * Runs a query.
      *
-     * @throws java.io.UncheckedIOException if the state has ended, or cannot be read
+     * @throws java.io.UncheckedIOException if the view is closed or invalid, or cannot be read
      */
     <T> T read(Function<KvView, T> query);
 
-    /** Lets the state go, after waiting for a query that runs. Does nothing the second time. */
+    /** Releases the view, after waiting for a running query. Does nothing the second time. */
     @Override
     void close();
 }

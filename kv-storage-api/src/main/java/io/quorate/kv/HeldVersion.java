@@ -5,18 +5,22 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * A version at which ranges stay readable for a long time, however much is written in the meantime.
+ * A pinned version. Its ranges stay readable until it is closed, however much is written in the
+ * meantime.
  */
 public interface HeldVersion extends AutoCloseable {
 
-    /** A part of a column family as it was at the version, as {@link KvDatabase#snapshotRange}. */
+    /** Reads a range as it was at the version, like {@link KvDatabase#snapshotRange}. */
     CompletionStage<RangeResult> range(RangeQuery query);
 
-    /** Lets the version go. Returns at once. */
+    /** Releases the version. Does not block. */
     @Override
     void close();
 
-    /** The same version, each of whose reads {@code step} begins. Closing either closes both. */
+    /**
+     * A wrapper that passes each read to {@code step}, which decides whether and when to start it.
+     * Closing the wrapper closes this object.
+     */
     default HeldVersion through(
             Function<Supplier<CompletionStage<RangeResult>>, CompletionStage<RangeResult>> step) {
         HeldVersion held = this;

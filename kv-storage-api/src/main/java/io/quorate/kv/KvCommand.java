@@ -10,9 +10,9 @@ import java.util.Optional;
  *
  * @param action what the command does
  * @param session the session that it belongs to, which ensures that it is executed only once;
- *     absent without that guarantee
+ *     absent if the client does not need that guarantee
  * @param timeMillis the proposer's clock, in milliseconds since 1970. The group's time is the
- *     largest that was applied, so all replicas end the same sessions
+ *     maximum over all applied commands, so all replicas expire the same sessions
  */
 public record KvCommand(Action action, Optional<SessionCall> session, long timeMillis) {
 
@@ -42,7 +42,7 @@ public record KvCommand(Action action, Optional<SessionCall> session, long timeM
         }
     }
 
-    /** A single change. Conflicts with nothing. */
+    /** A single write, which is not checked for conflicts. */
     public record Write(KvOperation operation) implements Action {
         @Override
         public <T> T dispatch(Handler<T> handler) {
@@ -50,7 +50,7 @@ public record KvCommand(Action action, Optional<SessionCall> session, long timeM
         }
     }
 
-    /** Several changes at once, if nothing that they rely on has changed. */
+    /** Commits a transaction atomically, unless it conflicts. */
     public record Commit(Transaction transaction) implements Action {
         @Override
         public <T> T dispatch(Handler<T> handler) {
@@ -61,8 +61,8 @@ public record KvCommand(Action action, Optional<SessionCall> session, long timeM
     /**
      * Opens a session. Its id is the version of this command.
      *
-     * @param leaseMillis the session ends when the group's time is more than this above that of its
-     *     last command; from {@link #LEASE_MILLIS_MIN} to {@link #LEASE_MILLIS_MAX}
+     * @param leaseMillis the idle timeout: the session expires once the group's time is more than
+     *     this past its last command; from {@link #LEASE_MILLIS_MIN} to {@link #LEASE_MILLIS_MAX}
      */
     public record OpenSession(long leaseMillis) implements Action {
         @Override
@@ -80,10 +80,10 @@ public record KvCommand(Action action, Optional<SessionCall> session, long timeM
     }
 
     /**
-     * Runs a program. The leader makes it from the {@link ProgramCall} of a client.
+     * Runs a program. The leader creates this command from the {@link ProgramCall} of a client.
      *
-     * @param limits those of the leader, so that all replicas enforce the same
-     * @param members the members of the group, each of which has told that it has the program
+     * @param limits the leader's limits, so that all replicas enforce the same ones
+     * @param members the members of the group, each of which has announced that it has the program
      */
     public record Run(
             ProgramId program, List<Bytes> arguments, KvLimits limits, List<NodeId> members)
@@ -100,7 +100,10 @@ public record KvCommand(Action action, Optional<SessionCall> session, long timeM
         }
     }
 
-    /** Deletes a bounded number of expired keys. Only the leader makes it. */
+    /**
+     * The time tick: advances the group's time, and deletes a bounded number of expired keys. Only
+     * the leader proposes it.
+     */
     public record Tick() implements Action {
         @Override
         public <T> T dispatch(Handler<T> handler) {

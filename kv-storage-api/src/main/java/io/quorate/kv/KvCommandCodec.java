@@ -18,7 +18,7 @@ import java.util.Optional;
  */
 public final class KvCommandCodec {
 
-    /** The most bytes of an encoded single change without its key and value. */
+    /** The maximum size of an encoded single write, excluding its key and value. */
     public static final int OVERHEAD_BYTES_MAX = 35 + KvOperationCodec.OVERHEAD_BYTES_MAX;
 
     private static final byte WRITE = 1;
@@ -38,7 +38,7 @@ public final class KvCommandCodec {
         @Override
         public Bytes onWrite(KvCommand.Write write) {
             Bytes operation = KvOperationCodec.encode(write.operation());
-            byte[] array = room(command, operation.size());
+            byte[] array = allocate(command, operation.size());
             operation.copyTo(header(array, WRITE, command));
             return Bytes.wrap(array);
         }
@@ -46,7 +46,7 @@ public final class KvCommandCodec {
         @Override
         public Bytes onCommit(KvCommand.Commit commit) {
             Transaction transaction = commit.transaction();
-            byte[] array = room(command, TransactionCodec.bytesOf(transaction));
+            byte[] array = allocate(command, TransactionCodec.bytesOf(transaction));
             TransactionCodec.put(header(array, COMMIT, command), transaction);
             return Bytes.wrap(array);
         }
@@ -63,26 +63,26 @@ public final class KvCommandCodec {
 
         @Override
         public Bytes onRun(KvCommand.Run run) {
-            byte[] array = room(command, RunCodec.bytesOf(run));
+            byte[] array = allocate(command, RunCodec.bytesOf(run));
             RunCodec.put(header(array, RUN, command), run);
             return Bytes.wrap(array);
         }
 
         @Override
         public Bytes onTick(KvCommand.Tick tick) {
-            byte[] array = room(command, 0);
+            byte[] array = allocate(command, 0);
             header(array, TICK, command);
             return Bytes.wrap(array);
         }
 
         private Bytes encode(byte tag, long number) {
-            byte[] array = room(command, Long.BYTES);
+            byte[] array = allocate(command, Long.BYTES);
             header(array, tag, command).putLong(number);
             return Bytes.wrap(array);
         }
     }
 
-    private static byte[] room(KvCommand command, int bodyBytes) {
+    private static byte[] allocate(KvCommand command, int bodyBytes) {
         return new byte[11 + (command.session().isPresent() ? 24 : 0) + bodyBytes];
     }
 
@@ -100,7 +100,7 @@ public final class KvCommandCodec {
     }
 
     /**
-     * Reads a command. Takes memory in proportion to the bytes that are there.
+     * Decodes a command. Memory use is proportional to the input, whatever lengths it declares.
      *
      * @throws UnknownFormatException if the bytes may be a command of a newer version
      * @throws IllegalArgumentException if the command is malformed
@@ -112,7 +112,7 @@ public final class KvCommandCodec {
             throw new IllegalArgumentException(
                     "a command of " + bytes.size() + " bytes is cut short", e);
         } catch (KvException e) {
-            throw new IllegalArgumentException("a command makes no sense: " + e.getMessage(), e);
+            throw new IllegalArgumentException("a command is invalid: " + e.getMessage(), e);
         }
     }
 

@@ -3,7 +3,10 @@ package io.quorate.kv;
 import io.quorate.api.Bytes;
 import java.io.IOException;
 
-/** A whole state, read in order: column families by name, and in each the entries by key. */
+/**
+ * The complete contents of a store, in order: column families by name, and the entries of each by
+ * key.
+ */
 public interface KvContents {
 
     /** The position of this state. */

@@ -4,8 +4,8 @@ import io.quorate.api.Bytes;
 import java.util.Optional;
 
 /**
- * Moves over the keys of a column family as of one moment. Keys compare as unsigned bytes. Methods
- * that are only valid on an entry throw {@link IllegalStateException} elsewhere.
+ * Iterates over a point-in-time view of a column family. Keys compare as unsigned bytes. Methods
+ * that need a current entry throw {@link IllegalStateException} if there is none.
  */
 public interface KvCursor {
 

@@ -20,8 +20,8 @@ public interface KvDatabase extends AutoCloseable {
     /**
      * Runs a command. Completes with its version as soon as it is durable and applied here.
      *
-     * @param session the session and the number of the command in it: a command that is sent again
-     *     with the same number is not executed again, and completes with the first outcome
+     * @param session the session and the number of the command in it: a retry with the same number
+     *     is not executed again, and completes with the original outcome
      */
     CompletionStage<Long> execute(KvCommand.Action action, Optional<SessionCall> session);
 
@@ -46,7 +46,7 @@ public interface KvDatabase extends AutoCloseable {
                 new ProgramMissingException("this database runs no programs"));
     }
 
-    /** Does a single change, outside of a session. */
+    /** Executes a single write, outside of a session. */
     default CompletionStage<Long> write(KvOperation operation) {
         return execute(new KvCommand.Write(operation), Optional.empty());
     }
@@ -62,7 +62,7 @@ public interface KvDatabase extends AutoCloseable {
     }
 
     /**
-     * Commits a transaction as a whole or not at all, outside of a session.
+     * Commits a transaction atomically, outside of a session.
      *
      * @return completes exceptionally with {@link KvError.Conflict} or {@link
      *     KvError.VersionTooOld} if its reads may be out of date
@@ -80,21 +80,21 @@ public interface KvDatabase extends AutoCloseable {
     /**
      * The value that a key had at a version.
      *
-     * @param mode how current this node has to be before it answers; a version that it has not
+     * @param mode how up to date this node must be before it reads; a version that it has not
      *     applied yet is {@link KvError.VersionAhead}
      */
     CompletionStage<Optional<Bytes>> snapshotGet(
             String columnFamily, Bytes key, long version, ReadMode mode);
 
-    /** A part of a column family. */
+    /** Reads a range of a column family. */
     CompletionStage<RangeResult> range(RangeQuery query, ReadMode mode);
 
-    /** A part of a column family as it was at a version; as {@link #snapshotGet}. */
+    /** Reads a range as it was at a version; as {@link #snapshotGet}. */
     CompletionStage<RangeResult> snapshotRange(RangeQuery query, long version, ReadMode mode);
 
     /**
-     * Holds a version that this node has applied, so that it stays readable after the node has
-     * stopped keeping it. Empty if the store of this node does not support this.
+     * Pins a version that this node has applied, so that it stays readable after it has left the
+     * history window. Empty if this node's store cannot pin versions.
      */
     default Optional<HeldVersion> hold(long version) {
         return Optional.empty();
@@ -127,21 +127,22 @@ public interface KvDatabase extends AutoCloseable {
     /** The names of the column families, in alphabetical order. */
     CompletionStage<List<String>> columnFamilies(ReadMode mode);
 
-    /** Figures about the state of this node alone. */
+    /** Statistics of this node's own state. */
     KvStatistics statistics();
 
-    /** The same, for a caller that must not wait: to count keys may take a while. */
+    /** As {@link #statistics}, but asynchronous, since counting keys may take a while. */
     default CompletionStage<KvStatistics> countStatistics() {
         return CompletableFuture.completedFuture(statistics());
     }
 
-    /** A fingerprint of the present state of this node alone. Reads all data. */
+    /** The digest of this node's current state. Reads all data. */
     CompletionStage<StateDigest> digest();
 
     /**
-     * Makes this node simulate a fault. It replaces one of the same kind on the same operations.
+     * Makes this node simulate a fault. It replaces an earlier fault of the same kind on the same
+     * operations.
      *
-     * @throws KvException with {@link KvError.Invalid} if this node simulates no faults
+     * @throws KvException with {@link KvError.Invalid} if fault injection is disabled on this node
      */
     default void setFault(Fault fault) {
         throw new KvException(
@@ -149,7 +150,7 @@ public interface KvDatabase extends AutoCloseable {
                         "this node simulates no faults; set kv.fault_injection = true to let it"));
     }
 
-    /** Ends all pending calls. */
+    /** Aborts all pending calls. */
     @Override
     void close();
 }

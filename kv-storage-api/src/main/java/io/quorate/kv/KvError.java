@@ -8,7 +8,7 @@ public sealed interface KvError {
     /** The code that clients of every protocol see. */
     String code();
 
-    /** One sentence for people. */
+    /** A human-readable sentence. */
     String message();
 
     /** Calls the handler's method for this kind of error. */
@@ -69,7 +69,7 @@ public sealed interface KvError {
     }
 
     /**
-     * Larger than a limit of {@link KvLimits}.
+     * A size exceeds a limit, such as one of {@link KvLimits}.
      *
      * @param what the thing that is too large, such as key or value
      * @param bytes its size
@@ -77,7 +77,7 @@ public sealed interface KvError {
      */
     record TooLarge(String what, long bytes, long limitBytes) implements KvError {
 
-        /** The settings of nodes that are the limits. */
+        /** The node setting that defines each limit, by {@code what}. */
         private static final Map<String, String> SETTINGS =
                 Map.of(
                         "key", "kv.key_bytes_max",
@@ -132,7 +132,7 @@ public sealed interface KvError {
     }
 
     /**
-     * More than a limit allows.
+     * A count exceeds a limit.
      *
      * @param what the things there are too many of, such as mutations or sessions
      * @param count how many there would be
@@ -156,11 +156,11 @@ public sealed interface KvError {
     }
 
     /**
-     * The transaction read data that was written since. Nothing was done; the transaction may be
-     * run again, beginning with its reads.
+     * The transaction read data that was written since. Nothing was changed; the transaction may be
+     * retried, starting with its reads.
      *
      * @param readVersion the version of its reads
-     * @param version the newest version that wrote any of it
+     * @param version a version after {@code readVersion} that wrote data that the transaction read
      */
     record Conflict(long readVersion, long version) implements KvError {
         @Override
@@ -180,7 +180,7 @@ public sealed interface KvError {
     }
 
     /**
-     * The version is no longer kept. Nothing was done; read again at a newer version.
+     * The version is no longer kept. Nothing was changed; read again at a newer version.
      *
      * @param version the requested version
      * @param oldest the oldest version that is kept
@@ -226,8 +226,8 @@ public sealed interface KvError {
     }
 
     /**
-     * The session has ended, or never existed. Whether its commands without an outcome were
-     * executed can no longer be found out.
+     * The session has expired, was ended, or never existed. For its commands that have not returned
+     * an outcome, the client can no longer find out whether they were executed.
      */
     record SessionExpired(long session) implements KvError {
         @Override
@@ -248,7 +248,7 @@ public sealed interface KvError {
 
     /**
      * The session does not accept the sequence number: it is acknowledged already, or too far above
-     * the acknowledged ones. Nothing was done.
+     * the acknowledged ones. Nothing was changed.
      *
      * @param session the session
      * @param sequence the number

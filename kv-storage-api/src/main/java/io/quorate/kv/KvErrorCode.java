@@ -3,7 +3,7 @@ package io.quorate.kv;
 /**
  * The codes by which programs distinguish errors: the same over every protocol and in every client.
  *
- * <p>They are text, not an enum, since a newer node may send one that is not listed here. Codes
+ * <p>They are strings, not an enum, since a newer node may send one that is not listed here. Codes
  * that begin with {@link #INVALID} mean that the request itself is wrong.
  */
 public final class KvErrorCode {
@@ -11,13 +11,13 @@ public final class KvErrorCode {
     /** The prefix of all codes for wrong requests. */
     public static final String INVALID = "INVALID_";
 
-    /** The column family is not there, or is there already. */
+    /** The column family does not exist, or exists already. */
     public static final String INVALID_CF = "INVALID_CF";
 
     /** The key is empty or too large. */
     public static final String INVALID_KEY = "INVALID_KEY";
 
-    /** Any other part of the request makes no sense, or is too large. */
+    /** Any other part of the request is invalid, or is too large. */
     public static final String INVALID_OPERATION = "INVALID_OPERATION";
 
     /** The node, or its engine, does not offer this. */
@@ -32,7 +32,7 @@ public final class KvErrorCode {
     /** The version does not exist yet. */
     public static final String VERSION_AHEAD = "VERSION_AHEAD";
 
-    /** The session has ended. */
+    /** The session has expired or was ended. */
     public static final String SESSION_EXPIRED = "SESSION_EXPIRED";
 
     /**
@@ -44,7 +44,7 @@ public final class KvErrorCode {
     /** The changes that a watch requests are no longer kept. */
     public static final String COMPACTED = "COMPACTED";
 
-    /** A member lacks the program, or has not told that it has it. */
+    /** A member lacks the program, or has not announced it. */
     public static final String PROGRAM_MISSING = "PROGRAM_MISSING";
 
     /** Another node leads, or no leader is known. */
@@ -59,13 +59,13 @@ public final class KvErrorCode {
     /** The disks of too many nodes are full. Reads continue. */
     public static final String DISK_FULL = "DISK_FULL";
 
-    /** The node gave up after a time. */
+    /** The request timed out on the node. */
     public static final String TIMEOUT = "TIMEOUT";
 
     /** The write may have happened, or may yet happen. */
     public static final String OUTCOME_UNKNOWN = "OUTCOME_UNKNOWN";
 
-    /** The members have changed since the version that a change starts from. */
+    /** The membership has changed since the version that the requested change is based on. */
     public static final String STALE_MEMBERSHIP = "STALE_MEMBERSHIP";
 
     /** The state of the node differs from that of the majority. */
@@ -80,13 +80,13 @@ public final class KvErrorCode {
     /** The caller is authenticated, but lacks the role. */
     public static final String PERMISSION_DENIED = "PERMISSION_DENIED";
 
-    /** The node takes no administration from this caller. */
+    /** The node does not accept administrative calls from this caller. */
     public static final String ADMIN_CLOSED = "ADMIN_CLOSED";
 
     /** The node cannot be reached, or does not serve clients now. */
     public static final String UNAVAILABLE = "UNAVAILABLE";
 
-    /** The client gave up waiting for an answer. */
+    /** The client timed out waiting for a response. */
     public static final String DEADLINE_EXCEEDED = "DEADLINE_EXCEEDED";
 
     /** The node does not know the call. */
@@ -95,7 +95,7 @@ public final class KvErrorCode {
     /** The client, or the object that was called, is closed. */
     public static final String CLOSED = "CLOSED";
 
-    /** A defect of the node, or an invalid answer. */
+    /** A bug in the node, or an invalid response. */
     public static final String INTERNAL = "INTERNAL";
 
     private KvErrorCode() {}

@@ -1,6 +1,6 @@
 package io.quorate.kv;
 
-/** A {@link KvError} that a query met. */
+/** A {@link KvError} as an exception. */
 public final class KvException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -4,12 +4,12 @@ import io.quorate.api.Bytes;
 import java.util.Optional;
 
 /**
- * Bounds that hold for every store.
+ * Size limits, which are the same for every kind of store.
  *
  * @param keyBytesMax the largest key
  * @param valueBytesMax the largest value
  * @param commandBytesMax the largest command as encoded in the log, such as a transaction with its
- *     conflict ranges; has room for a change with the largest key and value
+ *     conflict ranges; large enough for a write of the largest key and value
  */
 public record KvLimits(int keyBytesMax, int valueBytesMax, int commandBytesMax) {
 
@@ -27,7 +27,7 @@ public record KvLimits(int keyBytesMax, int valueBytesMax, int commandBytesMax) 
     /** 4 KiB a key, 1 MiB a value, 2 MiB a command. */
     public static final KvLimits DEFAULT = new KvLimits(4 << 10, 1 << 20);
 
-    /** With commands of 2 MiB, or more if the largest key and value need it. */
+    /** Limits with a command limit of 2 MiB, or more if the largest key and value need it. */
     public KvLimits(int keyBytesMax, int valueBytesMax) {
         this(
                 keyBytesMax,
@@ -52,7 +52,7 @@ public record KvLimits(int keyBytesMax, int valueBytesMax, int commandBytesMax) 
             throw new IllegalArgumentException(
                     "command limit "
                             + commandBytesMax
-                            + " has no room for the largest key and value");
+                            + " is too small for the largest key and value");
         }
     }
 

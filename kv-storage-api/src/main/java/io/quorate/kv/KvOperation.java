@@ -27,7 +27,7 @@ public sealed interface KvOperation {
         }
     }
 
-    /** Makes an empty column family. Fails with {@link KvError.ColumnFamilyExists}. */
+    /** Creates an empty column family. Fails with {@link KvError.ColumnFamilyExists}. */
     record CreateColumnFamily(String columnFamily) implements KvOperation {
         @Override
         public <T> T dispatch(Handler<T> handler) {
@@ -35,7 +35,10 @@ public sealed interface KvOperation {
         }
     }
 
-    /** Removes a column family and all its keys. The default one stays: {@link KvError.Invalid}. */
+    /**
+     * Removes a column family and all its keys. Dropping the default one fails with {@link
+     * KvError.Invalid}.
+     */
     record DropColumnFamily(String columnFamily) implements KvOperation {
         @Override
         public <T> T dispatch(Handler<T> handler) {

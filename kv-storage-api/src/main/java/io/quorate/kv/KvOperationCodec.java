@@ -13,7 +13,7 @@ import java.util.Arrays;
  */
 public final class KvOperationCodec {
 
-    /** The most bytes of an encoded operation without its key and value. */
+    /** The maximum size of an encoded operation, excluding its key and value. */
     public static final int OVERHEAD_BYTES_MAX = 10 + ColumnFamilies.NAME_BYTES_MAX;
 
     static final byte VERSION = 1;
@@ -126,13 +126,13 @@ public final class KvOperationCodec {
     /**
      * Reads an outcome.
      *
-     * @throws IllegalArgumentException if the bytes are not one
+     * @throws IllegalArgumentException if the bytes are not an outcome
      */
     public static KvOutcome decodeOutcome(Bytes bytes) {
         return OutcomeCodec.decode(bytes);
     }
 
-    /** Checks the version, and reads the kind that follows it. */
+    /** Checks the format version, and returns the tag that follows it. */
     static byte tag(ByteBuffer in) {
         byte version = in.get();
         if (version != VERSION) {

@@ -6,24 +6,24 @@ import io.quorate.api.Bytes;
 public sealed interface KvOutcome {
 
     /**
-     * It was done.
+     * The operation succeeded.
      *
-     * @param version the position of the operation in the order of all
+     * @param version the operation's position in the log
      */
     record Done(long version) implements KvOutcome {}
 
     /**
      * A program was run.
      *
-     * @param version the position of the call in the order of all
+     * @param version the call's position in the log
      * @param reply what the program returned
      */
     record Replied(long version, Bytes reply) implements KvOutcome {}
 
     /**
-     * It changed nothing.
+     * The operation was rejected, and changed nothing.
      *
-     * @param error why
+     * @param error the reason
      */
     record Rejected(KvError error) implements KvOutcome {}
 }

@@ -15,9 +15,9 @@ import java.util.zip.CheckedInputStream;
 import java.util.zip.CheckedOutputStream;
 
 /**
- * A whole state as a stream, which every kind of store can write and read: a header with magic
- * number, version and position; column families and entries in order; an end mark with their count
- * and a CRC32C of all bytes before it.
+ * The portable snapshot format, which every kind of store can write and read: a header with magic
+ * number, version and position; column families and entries in order; and a trailer with their
+ * count and a CRC32C of all preceding bytes.
  */
 public final class KvSnapshotFormat {
 
@@ -71,11 +71,12 @@ public final class KvSnapshotFormat {
 
     /**
      * Reads a state that {@link #write} wrote, to the end of the stream. The data that the visitor
-     * received is valid only once this method returns. It is then one state: column families in
-     * strictly increasing order of their names, {@link KvStore#DEFAULT_COLUMN_FAMILY} among them;
-     * in each the entries in strictly increasing order of their keys, none of them empty.
+     * received is valid only once this method returns. The data then forms a valid state: column
+     * families in strictly increasing order of their names, {@link KvStore#DEFAULT_COLUMN_FAMILY}
+     * among them; in each the entries in strictly increasing order of their keys, none of them
+     * empty.
      *
-     * @param position what the state's position must be
+     * @param position the expected position of the state
      * @throws IOException if the stream is cut short or damaged, or is not a snapshot of this
      *     position and of a known version
      */
@@ -135,7 +136,7 @@ public final class KvSnapshotFormat {
         if (size < 0 || size > BYTES_MAX) {
             throw new IOException("the snapshot is damaged: " + size + " bytes are announced");
         }
-        // Grows with the bytes that are really there: an announced size alone allocates no memory.
+        // The buffer grows with the bytes actually read, so a damaged length allocates no memory.
         byte[] bytes = data.readNBytes(size);
         if (bytes.length < size) {
             throw new EOFException();
@@ -143,7 +144,10 @@ public final class KvSnapshotFormat {
         return Bytes.wrap(bytes);
     }
 
-    /** Passes on data in the right order, and refuses all other data. */
+    /**
+     * Forwards column families and entries to a visitor, and refuses any that are invalid or out of
+     * order.
+     */
     private static final class Checked implements KvContents.Visitor {
         private final KvContents.Visitor visitor;
         private String family = "";

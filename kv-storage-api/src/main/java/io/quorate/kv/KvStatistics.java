@@ -1,16 +1,16 @@
 package io.quorate.kv;
 
 /**
- * Figures about the state of a node.
+ * Statistics of a node's state.
  *
  * @param version the newest version it has applied
  * @param oldestVersion the oldest version that may be read
  * @param historyVersions how many versions have a history
- * @param historyBytes how much of the window the history above the oldest version takes
+ * @param historyBytes the weight of the history above the oldest version, which the window limits
  * @param conflictSegments how many writes of keys and ranges are checked for conflicts
  * @param sessions how many sessions are open
  * @param timeMillis the group's time, in milliseconds since 1970
- * @param size the approximate size of the present keys and values, without old versions
+ * @param size the approximate size of the current keys and values, without old versions
  * @param committed how many transactions were committed since the node opened its store
  * @param aborted how many were refused, because of a conflict or any other reason
  */
@@ -26,7 +26,7 @@ public record KvStatistics(
         long committed,
         long aborted) {
 
-    /** The same with another size. */
+    /** A copy with another {@code size}. */
     public KvStatistics withSize(StoreSize now) {
         return new KvStatistics(
                 version,

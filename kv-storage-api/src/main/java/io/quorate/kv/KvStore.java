@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * A local key-value store that remembers how far it has been written.
+ * A local key-value store that records the log position up to which it has applied operations.
  *
  * <p>{@link #apply}, {@link #skipTo}, {@link #snapshot}, {@link #restore} and {@link #close} are
  * called by one thread at a time. Any thread may query at the same time, and sees each {@link
@@ -29,13 +29,13 @@ public interface KvStore extends AutoCloseable {
     String DEFAULT_COLUMN_FAMILY = "default";
 
     /**
-     * The position of the newest operation in this store, 0 if there is none. Stored in one step
-     * with the data, so after a crash the store holds exactly the operations up to here.
+     * The position of the newest operation in this store, 0 if there is none. It is stored
+     * atomically with the data, so after a crash the store holds exactly the operations up to here.
      */
     long appliedPosition();
 
     /**
-     * Applies operations in order, all in one step together with the position of the last one.
+     * Applies operations in order. They and the position of the last one are stored atomically.
      *
      * @param operations with positions above {@link #appliedPosition} that never decrease;
      *     operations at the same position are parts of one change
@@ -46,8 +46,9 @@ public interface KvStore extends AutoCloseable {
     List<KvOutcome> apply(List<PositionedOperation> operations);
 
     /**
-     * Moves {@link #appliedPosition} up to {@code position}, because there was nothing to apply in
-     * between. It is stored with the next write. Does nothing if the position is not higher.
+     * Moves {@link #appliedPosition} up to {@code position}, because the positions in between have
+     * no operations. The position is stored with the next write. Does nothing if the position is
+     * not higher.
      */
     void skipTo(long position);
 
@@ -59,7 +60,7 @@ public interface KvStore extends AutoCloseable {
     Optional<Bytes> get(String columnFamily, Bytes key);
 
     /**
-     * A part of a column family, as of one moment: no more than a {@link RangePage} takes.
+     * Reads a range from a point-in-time view, up to the limits of a {@link RangePage}.
      *
      * @throws KvException with {@link KvError.UnknownColumnFamily}
      */
@@ -72,17 +73,17 @@ public interface KvStore extends AutoCloseable {
     <T> T read(Function<KvView, T> query);
 
     /**
-     * Holds the present state for later queries. Can be called by any thread, as a query. Empty if
-     * this kind of store does not support this.
+     * Pins the current state for later queries. Any thread may call this. Empty if this kind of
+     * store cannot pin states.
      */
     default Optional<HeldState> hold() {
         return Optional.empty();
     }
 
     /**
-     * Whether the history of many versions may be packed into one entry, which saves most entries
-     * of a write. Packs differ between replicas. So a store that returns true computes {@link
-     * #digest}, {@link #snapshot} and {@link #view} from {@code
+     * Whether the history of many versions may be packed into one entry, which saves most of the
+     * entries that a write stores. Packs differ between replicas, so a store that returns true must
+     * compute {@link #digest}, {@link #snapshot} and {@link #view} through {@code
      * io.quorate.kv.state.UnpackedContents}.
      */
     default boolean packsHistory() {
@@ -91,10 +92,11 @@ public interface KvStore extends AutoCloseable {
 
     /**
      * Whether a new value may stay in the packed history, and reach its column family only when its
-     * version leaves the window. That saves a read for each write. So a store that returns true
-     * computes {@link #digest}, {@link #snapshot} and {@link #view} from {@code
+     * version leaves the window. That saves a read for each write. A store that returns true must
+     * compute {@link #digest}, {@link #snapshot} and {@link #view} through {@code
      * UnpackedContents.withDeferredWrites}, and its clients read through {@code VersionedStore}.
-     * Counts only together with {@link #packsHistory}, and must never change from true to false.
+     * Has an effect only together with {@link #packsHistory}, and must never change from true to
+     * false.
      */
     default boolean defersWrites() {
         return false;
@@ -110,31 +112,31 @@ public interface KvStore extends AutoCloseable {
      */
     StoreSize size(String columnFamily);
 
-    /** A fingerprint of the whole state as of one moment. Reads all data. */
+    /** The digest of a point-in-time view of the complete state. Reads all data. */
     StateDigest digest();
 
     /**
-     * The present state, to be written as a snapshot. It does not change while operations are
-     * applied or another state is restored; it ends with {@link #close}.
+     * The current state, to be written as a snapshot. It does not change while operations are
+     * applied or another state is restored. It becomes invalid on {@link #close}.
      *
-     * <p>Once its {@link StateSnapshot#writeTo} has returned, no crash takes a store that survives
-     * its process back below its position: the log before it may be deleted.
+     * <p>Once its {@link StateSnapshot#writeTo} has returned, a persistent store is durable up to
+     * the snapshot's position, so the log up to there may be deleted.
      */
     StateSnapshot snapshot();
 
     /**
-     * The present state, to be read: its {@link StateSnapshot#writeTo} makes nothing durable, and
-     * writes equal bytes for equal states at equal positions, whatever the kind of store. Can be
-     * called by any thread, as a query.
+     * The current state, for reading only. Unlike with {@link #snapshot}, {@link
+     * StateSnapshot#writeTo} makes nothing durable, and writes the same bytes for the same state
+     * and position in every kind of store. Any thread may call this.
      */
     default StateSnapshot view() {
         return snapshot();
     }
 
     /**
-     * Replaces the whole state by the {@link #snapshot} of any store. If it throws, the contents
-     * are unchanged. Once it returns, no crash takes a store that survives its process back below
-     * {@code position}.
+     * Replaces the complete state by the {@link #snapshot} of any store. If this throws, the
+     * contents are unchanged. Once it returns, a persistent store is durable up to {@code
+     * position}.
      *
      * @param position the position of the snapshot
      * @param in its bytes; not closed here
@@ -143,8 +145,8 @@ public interface KvStore extends AutoCloseable {
     void restore(long position, InputStream in) throws IOException;
 
     /**
-     * Makes the data durable if the store survives its process, and releases all resources. Waits
-     * for running queries. Does nothing the second time.
+     * Makes the data of a persistent store durable, and releases all resources. Waits for running
+     * queries. Does nothing the second time.
      */
     @Override
     void close();
@@ -157,8 +159,8 @@ public interface KvStore extends AutoCloseable {
     default void verify() {}
 
     /**
-     * As {@link #verify}, for the next small part of the files, while the store is in use. One call
-     * at a time.
+     * As {@link #verify}, but checks only the next small part of the files, while the store is in
+     * use. Calls must not overlap.
      *
      * @return the number of bytes that were checked
      */

@@ -9,7 +9,7 @@ import java.nio.file.Path;
  * @param directory its directory, which nothing else uses; created if it is absent
  * @param limits the limits that are checked before an operation reaches the store
  * @param selfDurable true if no log holds the operations, so that each {@link KvStore#apply} has to
- *     be durable when it returns; false if a log can repeat operations that were lost in a crash
+ *     be durable when it returns; false if a log can replay operations that were lost in a crash
  * @param settings the provider's own settings
  */
 public record KvStoreContext(

@@ -8,7 +8,7 @@ import java.util.ServiceLoader;
 /** Opens stores of one kind. */
 public interface KvStoreProvider extends Provider {
 
-    /** Whether its stores survive the end of the process. */
+    /** Whether its stores are persistent, and so keep their data when the process exits. */
     boolean survivesProcess();
 
     /**
@@ -21,8 +21,8 @@ public interface KvStoreProvider extends Provider {
     KvStore open(KvStoreContext context);
 
     /**
-     * Opens a store to read the data that a start would read. Changes no file, and nothing is
-     * written to the store. Empty if the directory has no store of this kind.
+     * Opens a store read-only, to check what a node would load at startup. Changes no file. Empty
+     * if the directory has no store of this kind.
      *
      * @throws RuntimeException as {@link #open} does
      */

@@ -4,10 +4,13 @@ import io.quorate.api.Bytes;
 import java.util.List;
 import java.util.Optional;
 
-/** A store as of one moment. Used by one thread, and only while {@link KvStore#read} runs. */
+/**
+ * A point-in-time view of a store. Only one thread may use it, and only while {@link KvStore#read}
+ * runs.
+ */
 public interface KvView {
 
-    /** A position up to which this view contains everything. */
+    /** A position up to which all operations are visible. The view may also contain later ones. */
     long position();
 
     /** The names of the column families, in alphabetical order. */
@@ -21,15 +24,15 @@ public interface KvView {
     Optional<Bytes> get(String columnFamily, Bytes key);
 
     /**
-     * A cursor that stands nowhere yet.
+     * A cursor that is not positioned yet.
      *
      * @throws KvException with {@link KvError.UnknownColumnFamily}
      */
     KvCursor cursor(String columnFamily);
 
     /**
-     * A cursor for the keys in {@code range}, without a position yet. It need not find keys outside
-     * the range, so a store can avoid passing over deleted ones there.
+     * A cursor for the keys in {@code range} that is not positioned yet. It need not find keys
+     * outside the range, so a store can avoid scanning deleted keys there.
      *
      * @throws KvException with {@link KvError.UnknownColumnFamily}
      */

@@ -19,7 +19,7 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** A store in memory. Queries share a lock that each {@link #apply} holds alone. */
+/** An in-memory store. Queries share a read lock, and each {@link #apply} takes the write lock. */
 final class MemoryKvStore implements KvStore {
 
     private final ReadWriteLock lock = new ReentrantReadWriteLock();
@@ -69,7 +69,7 @@ final class MemoryKvStore implements KvStore {
         return operation.dispatch(new Change(new KvOutcome.Done(positioned.position())));
     }
 
-    /** Applies an operation that was checked. */
+    /** Applies an operation that has passed validation. */
     private final class Change implements KvOperation.Handler<KvOutcome> {
         private final KvOutcome done;
 
@@ -286,7 +286,7 @@ final class MemoryKvStore implements KvStore {
 
         @Override
         public void close() {
-            // The copy goes with its last reference.
+            // The garbage collector frees the copy.
         }
     }
 }

@@ -82,7 +82,7 @@ record MemoryView(long position, TreeMap<String, TreeMap<Bytes, Bytes>> families
 
         private Map.Entry<Bytes, Bytes> present() {
             if (entry == null) {
-                throw new IllegalStateException("the cursor stands on no entry");
+                throw new IllegalStateException("the cursor is not on an entry");
             }
             return entry;
         }

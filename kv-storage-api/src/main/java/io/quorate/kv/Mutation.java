@@ -12,7 +12,10 @@ public sealed interface Mutation {
 
     String columnFamily();
 
-    /** The key as given: it may end with room for a versionstamp, or be the begin of a range. */
+    /**
+     * The key as the client gave it. It may end with a placeholder for a versionstamp, or be the
+     * start of a range.
+     */
     Bytes key();
 
     /** The value before any versionstamp is put in; empty if there is none. */
@@ -20,7 +23,10 @@ public sealed interface Mutation {
         return Bytes.EMPTY;
     }
 
-    /** The key that is written if this is mutation {@code order}, from 0 up, of {@code version}. */
+    /**
+     * The key that is written if this is the mutation with index {@code order} in the transaction
+     * of {@code version}.
+     */
     default Bytes keyAt(long version, int order) {
         return key();
     }
@@ -86,7 +92,7 @@ public sealed interface Mutation {
     /** Sets a key whose last {@link #STAMP_BYTES} become the versionstamp. */
     record PutStampedKey(String columnFamily, Bytes key, Bytes value) implements Mutation {
         public PutStampedKey {
-            requireRoom("key", key);
+            requireStampPlaceholder("key", key);
         }
 
         @Override
@@ -103,7 +109,7 @@ public sealed interface Mutation {
     /** Sets a key to a value whose last {@link #STAMP_BYTES} become the versionstamp. */
     record PutStampedValue(String columnFamily, Bytes key, Bytes value) implements Mutation {
         public PutStampedValue {
-            requireRoom("value", value);
+            requireStampPlaceholder("value", value);
         }
 
         @Override
@@ -134,7 +140,7 @@ public sealed interface Mutation {
         T onPutStampedValue(PutStampedValue put);
     }
 
-    private static void requireRoom(String what, Bytes template) {
+    private static void requireStampPlaceholder(String what, Bytes template) {
         if (template.size() < STAMP_BYTES) {
             throw new KvException(
                     new KvError.Invalid(

@@ -96,7 +96,9 @@ final class OutcomeCodec {
                 }
             };
 
-    /** The numbers, and then the text up to the end. */
+    /**
+     * Encodes the format version, the tag, the numbers, and then the text, which runs to the end.
+     */
     private static Bytes encode(byte tag, String text, long... numbers) {
         byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
         byte[] array = new byte[2 + Long.BYTES * numbers.length + utf8.length];

@@ -3,8 +3,8 @@ package io.quorate.kv;
 import io.quorate.api.ConsensusError;
 
 /**
- * A write may have taken effect, or may still do so. Writing the same again could undo a newer
- * write of another client.
+ * A write may have taken effect, or may still do so. Retrying it could overwrite a newer write of
+ * another client.
  */
 public final class OutcomeUnknownException extends RuntimeException {
 
@@ -21,7 +21,7 @@ public final class OutcomeUnknownException extends RuntimeException {
         this.reason = reason;
     }
 
-    /** Why it is unknown. */
+    /** Why the outcome is unknown. */
     public String reason() {
         return reason;
     }

@@ -1,7 +1,7 @@
 package io.quorate.kv;
 
 /**
- * A command with its position in the order of all commands.
+ * A command with its position in the log.
  *
  * @param position from 1 up
  * @param command the command

@@ -3,7 +3,7 @@ package io.quorate.kv;
 import java.util.List;
 
 /**
- * An operation with its position in the order of all operations.
+ * An operation with its position in the log.
  *
  * @param position from 1 up
  * @param operation the operation
@@ -13,7 +13,8 @@ public record PositionedOperation(long position, KvOperation operation) {
     /**
      * Checks that operations can be applied after {@code applied}.
      *
-     * @throws IllegalArgumentException if the first is not above it, or a later one is lower
+     * @throws IllegalArgumentException if the first position is not above {@code applied}, or the
+     *     positions decrease
      */
     public static void requireOrder(long applied, List<PositionedOperation> operations) {
         long least = applied + 1;

@@ -11,7 +11,7 @@ public record ProgramCall(String program, List<Bytes> arguments) {
         arguments = List.copyOf(arguments);
     }
 
-    /** A call whose arguments are texts in UTF-8. */
+    /** A call whose arguments are UTF-8 strings. */
     public static ProgramCall of(String program, String... arguments) {
         return new ProgramCall(program, Stream.of(arguments).map(Bytes::utf8).toList());
     }

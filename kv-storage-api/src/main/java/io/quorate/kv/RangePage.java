@@ -5,12 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Fills a {@link RangeResult} up to the limit of its query, and up to {@link #BYTES_MAX}, so that
- * an answer takes bounded memory however large the values are. The first entry always fits.
+ * Fills a {@link RangeResult} up to the limit of its query, and up to {@link #BYTES_MAX}, so that a
+ * response takes bounded memory however large the values are. The first entry always fits.
  */
 public final class RangePage {
 
-    /** The largest size of the keys and values of one answer. The first entry may exceed it. */
+    /** The largest size of the keys and values of one response. The first entry may exceed it. */
     public static final int BYTES_MAX = 4 << 20;
 
     private static final int ENTRY_OVERHEAD_BYTES = 16;

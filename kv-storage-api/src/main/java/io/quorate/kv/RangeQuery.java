@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Asks for a part of a column family, in the order of the keys.
+ * A request for a range of a column family, in key order.
  *
  * @param columnFamily the column family
  * @param begin the smallest key of the range; empty to begin at the first key
  * @param end the smallest key after the range; absent for no end
- * @param offset how many entries are skipped at first, from 0 up
+ * @param offset how many entries to skip, from 0 up
  * @param limit the most entries to return, from 1 up
- * @param reverse whether to go from the largest key down
+ * @param reverse whether to return the keys in descending order
  * @param keysOnly whether to omit the values; all are then empty
  */
 public record RangeQuery(
@@ -36,7 +36,7 @@ public record RangeQuery(
         }
     }
 
-    /** Without an offset. */
+    /** A query without an offset. */
     public RangeQuery(
             String columnFamily,
             Bytes begin,
@@ -56,12 +56,12 @@ public record RangeQuery(
     public RangeQuery selecting(boolean beginOrEqual, boolean endOrEqual) {
         Bytes first = beginOrEqual ? begin : KeyRange.after(begin);
         Optional<Bytes> behind = endOrEqual ? end.map(KeyRange::after) : end;
-        // Nothing lies strictly between a key and itself.
+        // If both bounds are the same key and exclusive, the range is empty.
         Bytes from = behind.isPresent() && first.compareTo(behind.get()) > 0 ? begin : first;
         return new RangeQuery(columnFamily, from, behind, offset, limit, reverse, keysOnly);
     }
 
-    /** The whole range, regardless of offset and limit. */
+    /** The complete range, regardless of offset and limit. */
     public KeyRange range() {
         return new KeyRange(columnFamily, begin, end);
     }

@@ -3,7 +3,7 @@ package io.quorate.kv;
 import java.util.List;
 
 /**
- * A part of a column family.
+ * The result of a {@link RangeQuery}.
  *
  * @param entries in the order of the query
  * @param hasMore whether the range has more entries than the limit and {@link RangePage#BYTES_MAX}

@@ -10,7 +10,10 @@ import java.util.function.Supplier;
 /** The encoding of {@link KvCommand.Run}: version, limits, members, name and arguments. */
 final class RunCodec {
 
-    /** The version, three limits, two counts and the size of the name. */
+    /**
+     * How many ints every encoding has: the version, three limits, two counts and the length of the
+     * name.
+     */
     private static final int FIXED_NUMBERS = 7;
 
     private RunCodec() {}

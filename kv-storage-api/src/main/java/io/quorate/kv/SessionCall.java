@@ -6,12 +6,12 @@ package io.quorate.kv;
  *
  * @param session the id of the session, which is the version that opened it
  * @param sequence the command's number in the session, from 1 up; the same when it is sent again
- * @param acknowledged the client has the outcomes of all commands up to this number, and will send
- *     none of them again; below {@code sequence}
+ * @param acknowledged the client has received the outcomes of all commands up to this number, and
+ *     will send none of them again; below {@code sequence}
  */
 public record SessionCall(long session, long sequence, long acknowledged) {
 
-    /** How far a sequence number may be above the acknowledged ones. */
+    /** How far a sequence number may be above the highest acknowledged one. */
     public static final int SEQUENCES_OPEN_MAX = 1024;
 
     public SessionCall {

@@ -18,7 +18,7 @@ class EncodedKindsTest {
 
     private static final Bytes KEY = Bytes.utf8("k");
     private static final Bytes VALUE = Bytes.utf8("vv");
-    private static final Bytes WITH_ROOM = Bytes.utf8("0123456789");
+    private static final Bytes WITH_PLACEHOLDER = Bytes.utf8("0123456789");
 
     @Test
     void operations() {
@@ -67,10 +67,10 @@ class EncodedKindsTest {
                 new Mutation.DeleteRange("cf", KEY, Optional.empty()),
                 "05000000026366000000016b00");
         kinds.put(
-                new Mutation.PutStampedKey("cf", WITH_ROOM, VALUE),
+                new Mutation.PutStampedKey("cf", WITH_PLACEHOLDER, VALUE),
                 "030000000263660000000a30313233343536373839000000027676");
         kinds.put(
-                new Mutation.PutStampedValue("cf", KEY, WITH_ROOM),
+                new Mutation.PutStampedValue("cf", KEY, WITH_PLACEHOLDER),
                 "04000000026366000000016b0000000a30313233343536373839");
         String before = "0102" + "0000000000000005" + "00" + "00" + "0000000000000000" + "00000001";
         kinds.replaceAll((mutation, hex) -> before + hex);

@@ -151,7 +151,7 @@ class KvCommandCodecTest {
     }
 
     @Test
-    void whatMakesNoSenseIsRefusedWithTheReason() {
+    void invalidCommandIsRefusedWithTheReason() {
         Bytes encoded =
                 KvCommandCodec.encode(
                         new KvCommand(

@@ -49,6 +49,6 @@ class KvLimitsTest {
         int least = 4 + 5 + KvCommandCodec.OVERHEAD_BYTES_MAX;
         assertThat(new KvLimits(4, 5, least).commandBytesMax()).isEqualTo(least);
         assertThatThrownBy(() -> new KvLimits(4, 5, least - 1))
-                .hasMessageContaining("no room for the largest key and value");
+                .hasMessageContaining("too small for the largest key and value");
     }
 }

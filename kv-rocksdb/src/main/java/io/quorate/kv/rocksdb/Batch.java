@@ -6,8 +6,8 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /**
- * Entries to be written in one step, in the format of RocksDB's own batches and log. They are
- * collected here, since a native call for each entry would cost as much as writing the entry.
+ * Entries to be written atomically, encoded in the format of RocksDB's {@code WriteBatch}. They are
+ * encoded in Java, since a native call for each entry would cost as much as writing the entry.
  */
 final class Batch {
 
@@ -16,7 +16,7 @@ final class Batch {
     private static final int FIRST_BYTES = 1 << 10;
     private static final long MAX_BYTES = Integer.MAX_VALUE - 8;
 
-    /** The most bytes of an entry without its key and value. */
+    /** The maximum size of an encoded entry, excluding its key and value. */
     private static final int OVERHEAD_BYTES_MAX = 1 + 3 * 5;
 
     private static final byte DELETE = 0;
@@ -46,7 +46,7 @@ final class Batch {
     }
 
     /**
-     * Makes room at once for entries that follow.
+     * Grows the buffer once for the entries that follow.
      *
      * @param entries how many there are
      * @param payload the size of their keys and values
@@ -78,7 +78,7 @@ final class Batch {
         size += part.size();
     }
 
-    /** Seven bits in each byte, the lowest first. */
+    /** Appends a varint: seven bits in each byte, the lowest first. */
     private void addNumber(int number) {
         int rest = number;
         while (rest >= 0x80) {
@@ -88,7 +88,7 @@ final class Batch {
         bytes[size++] = (byte) rest;
     }
 
-    /** The whole batch as RocksDB reads it. */
+    /** The encoded batch, as RocksDB reads it. */
     byte[] encode() {
         ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).putInt(COUNT_AT, count);
         return Arrays.copyOf(bytes, size);

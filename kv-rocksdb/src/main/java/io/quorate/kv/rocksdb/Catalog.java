@@ -28,7 +28,7 @@ record Catalog(long position, Map<String, Long> ids) {
     /**
      * Reads the metadata of a database.
      *
-     * @throws IOException if this store did not make the database, or a newer version did
+     * @throws IOException if this store did not create the database, or a newer version did
      */
     static Catalog read(NativeDatabase db) throws IOException {
         requireKnownFormat(db);
@@ -48,7 +48,7 @@ record Catalog(long position, Map<String, Long> ids) {
         return new Catalog(position, ids);
     }
 
-    /** The position of the table files, without the memtables. */
+    /** The applied position according to the table files alone, ignoring the memtables. */
     static long flushedPosition(NativeDatabase db) throws IOException {
         try (ReadOptions reading = new ReadOptions().setReadTier(ReadTier.PERSISTED_TIER)) {
             return number(db, db.get(db.system(), reading, POSITION_KEY));
@@ -58,7 +58,8 @@ record Catalog(long position, Map<String, Long> ids) {
     private static void requireKnownFormat(NativeDatabase db) throws IOException {
         byte[] stored = db.get(db.system(), FORMAT_KEY);
         if (stored == null) {
-            throw new IOException("the database " + db.directory() + " was not made by this store");
+            throw new IOException(
+                    "the database " + db.directory() + " was not created by this store");
         }
         long format = number(db, stored);
         if (format != FORMAT) {

@@ -17,15 +17,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One database of a store: the present one, or one that a restore replaced while snapshots still
- * read it.
+ * One database of a store, with its column families and open views. It is either the current one,
+ * or one that a restore has replaced while snapshots still read it.
  *
- * <p>Invariant: the families here, the catalog and the applied position agree at every moment for
- * other threads, and after each crash.
+ * <p>Invariant: {@link #families}, the {@link Catalog} and the applied position always agree, as
+ * seen by other threads and after a crash.
  */
 final class Database {
 
-    /** The divisor for spare families: one family in this number may be spare. */
+    /** Spare families are created ahead of use, at most one for this many existing ones. */
     private static final int SPARE_PART = 8;
 
     private static final Logger LOG = LoggerFactory.getLogger(Database.class);
@@ -34,7 +34,7 @@ final class Database {
     private final boolean logged;
     private final Set<PinnedView> views = Collections.newSetFromMap(new IdentityHashMap<>());
 
-    /** The part of {@link #views} that ends when this database is replaced. */
+    /** The subset of {@link #views} that is aborted when this database is replaced. */
     private final Set<PinnedView> held = Collections.newSetFromMap(new IdentityHashMap<>());
 
     /** Replaced as a whole, never modified. */
@@ -43,7 +43,7 @@ final class Database {
     /** The position of the last operation in the database. */
     private volatile long position;
 
-    /** No crash takes the database back below this position. */
+    /** No crash rolls the database back below this position. */
     private volatile long durablePosition;
 
     /** No family of RocksDB has this id or a larger one. */
@@ -52,14 +52,14 @@ final class Database {
     /** Families of RocksDB that have no name yet. */
     private final ArrayDeque<Spare> spare = new ArrayDeque<>();
 
-    /** The spare families that the present change has named. */
+    /** The spare families that the write in progress has taken. */
     private final List<Spare> taken = new ArrayList<>();
 
     private record Spare(long id, ColumnFamilyHandle handle) {}
 
     /**
-     * Dropped families that a crash may bring back, or that a view still reads, with the positions
-     * of their changes.
+     * Dropped families that a crash may bring back or that a view still reads, each with the
+     * position of its drop.
      */
     private final Map<Family, Long> dropped = new LinkedHashMap<>();
 
@@ -87,7 +87,7 @@ final class Database {
         return open(NativeDatabase.open(directory, tuning), tuning, true);
     }
 
-    /** Opens a database to read it alone. */
+    /** Opens a database read-only. */
     static Database openReadOnly(Path directory, RocksTuning tuning) throws IOException {
         return open(NativeDatabase.openReadOnly(directory, tuning), tuning, false);
     }
@@ -137,7 +137,7 @@ final class Database {
                                 + db.directory()
                                 + " holds a column family '"
                                 + name
-                                + "' that this store did not make");
+                                + "' that this store did not create");
             }
         }
     }
@@ -168,10 +168,12 @@ final class Database {
         if (!logged) {
             db.requireSpaceForFamilies();
         }
-        // One at a time while they are few, and in proportion once each call is expensive.
+        // Each call rewrites the options of all families, so create more at once as their number
+        // grows.
         int count = 1 + families.size() / SPARE_PART;
         long id = nextId;
-        // No id is used again if this fails: its family may be there then, until the next start.
+        // Advance first: after a failure the families may exist until the next start, so their ids
+        // must not be reused.
         nextId += count;
         List<String> names = LongStream.range(id, nextId).mapToObj(Family::nativeName).toList();
         for (ColumnFamilyHandle handle : db.createFamilies(names)) {
@@ -179,13 +181,13 @@ final class Database {
         }
     }
 
-    /** Makes the families spare again that a change has taken, which was not written. */
+    /** Returns the families that a failed write has taken to the spare ones. */
     void returnTakenFamilies() {
         spare.addAll(taken);
         taken.clear();
     }
 
-    /** Writes a change in one step. It is durable on return if this database is logged. */
+    /** Writes atomically. The write is durable on return if this database keeps a log. */
     void write(PendingWrite change) throws IOException {
         if (logged) {
             db.writeDurably(change.batch());
@@ -215,7 +217,10 @@ final class Database {
         flushed(covered);
     }
 
-    /** Begins to make all writes durable. Nothing may be written during this call. */
+    /**
+     * Starts a flush of all writes, without waiting for it. Nothing may be written during this
+     * call.
+     */
     void beginFlush() throws IOException {
         if (durablePosition < position) {
             db.beginFlush(handles());
@@ -229,7 +234,10 @@ final class Database {
         return all;
     }
 
-    /** The writes up to a position are durable. No column family may be dropped during this. */
+    /**
+     * Records that the writes up to a position are durable. No column family may be dropped during
+     * this call.
+     */
     void flushed(long covered) {
         durablePosition = Math.max(durablePosition, covered);
         removeDropped();
@@ -261,12 +269,13 @@ final class Database {
     }
 
     /**
-     * Opens a view of the present state. Nothing may be written during this, or the view may
-     * contain more than its position says.
+     * Opens a view of the current state. If a write runs concurrently, the view may contain
+     * operations above its position.
      *
-     * @param shownPosition the position that the view has: {@link #position}, or above with nothing
-     *     applied in between
-     * @param abortable whether closing this database need not wait until the view was read
+     * @param shownPosition the position that the view reports: {@link #position}, or a higher one
+     *     if the positions in between were skipped
+     * @param abortable whether closing this database may interrupt a reader of the view, instead of
+     *     waiting for it
      */
     synchronized PinnedView view(long shownPosition, boolean abortable) {
         PinnedView view =
@@ -280,14 +289,14 @@ final class Database {
         return view;
     }
 
-    /** Opens a view as {@link #view}, which {@link #abortHeldViews} ends. */
+    /** Opens an abortable {@link #view} that {@link #abortHeldViews} closes. */
     synchronized PinnedView hold(long shownPosition) {
         PinnedView view = view(shownPosition, true);
         held.add(view);
         return view;
     }
 
-    /** Ends the held views, after waiting for their readers. */
+    /** Closes the views from {@link #hold}, after waiting for their readers. */
     void abortHeldViews() {
         List<PinnedView> open;
         synchronized (this) {
@@ -304,7 +313,7 @@ final class Database {
         }
     }
 
-    /** Closes this as soon as no view is open, and then runs {@code afterwards}. */
+    /** Closes this database as soon as no view is open, and then runs {@code afterwards}. */
     synchronized void retire(Runnable afterwards) {
         retired = true;
         whenClosed = afterwards;
@@ -313,7 +322,9 @@ final class Database {
         }
     }
 
-    /** Closes this and its views, after waiting for their readers. Makes nothing durable. */
+    /**
+     * Closes this database and its views, after waiting for their readers. Makes nothing durable.
+     */
     void close() {
         List<PinnedView> open;
         synchronized (this) {

@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fills a new database with whole table files, which need no compaction. The data is valid and
- * durable only after {@link #finish}.
+ * Fills a new database by ingesting complete table files, which need no compaction. The data is
+ * valid and durable only after {@link #finish}.
  */
 final class DatabaseLoader implements KvContents.Visitor, AutoCloseable {
 

@@ -9,9 +9,9 @@ import org.rocksdb.ColumnFamilyHandle;
  * A column family.
  *
  * @param name its name in this store
- * @param id unique in its database as long as it is open; part of the name in RocksDB
+ * @param id unique within its database while that is open; part of the family's name in RocksDB
  * @param handle the family in RocksDB
- * @param number its number there
+ * @param number the id that RocksDB has assigned to the family
  */
 record Family(String name, long id, ColumnFamilyHandle handle, int number) {
 
@@ -21,7 +21,7 @@ record Family(String name, long id, ColumnFamilyHandle handle, int number) {
         this(name, id, handle, handle.getID());
     }
 
-    /** The name in RocksDB of the family {@code id}: nothing that a user chose is part of it. */
+    /** The name in RocksDB of the family {@code id}. It contains nothing that a user chose. */
     static String nativeName(long id) {
         return PREFIX + id;
     }

@@ -12,24 +12,26 @@ import org.rocksdb.RocksIterator;
 import org.rocksdb.Status;
 
 /**
- * How many keys families have, and how many bytes. RocksDB's estimate counts each overwrite that it
- * has not merged yet, and memory that it has only reserved, which may be many times what a small
- * family has: small ones are counted, once after each change.
+ * Computes how many keys and bytes a column family has. RocksDB's estimate includes overwrites that
+ * are not compacted yet and memory that is only reserved, so it can be many times too high for a
+ * small family. Small families are therefore counted, and the result is cached until they change.
  */
 final class FamilySizes {
 
     private static final int COUNTED_MAX = 10_000;
 
     /**
-     * Enough time to pass over this number of keys, unless there are many deleted ones between
-     * them.
+     * The time limit for counting. It suffices for {@link #COUNTED_MAX} keys, unless many deleted
+     * keys are between them.
      */
     private static final long NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(50);
 
-    /** How many deleted keys are passed over at once, which takes some milliseconds. */
+    /** The most deleted keys that one step of the iterator skips, which takes some milliseconds. */
     private static final long DELETED_MAX = 100_000;
 
-    /** RocksDB tells the length of what it copies, however little room there is. */
+    /**
+     * An empty buffer: RocksDB returns the full length of a key or value even if it copies nothing.
+     */
     private static final byte[] NOTHING = {};
 
     private final Map<Integer, Known> known = new ConcurrentHashMap<>();
@@ -39,7 +41,7 @@ final class FamilySizes {
     /**
      * The size of a family.
      *
-     * @param changes a number that differs after each change of the family that is only in memory
+     * @param changes a counter that changes with each write to the family's memtable
      * @param estimate the size that RocksDB estimates
      */
     StoreSize of(NativeDatabase db, ColumnFamilyHandle family, long changes, StoreSize estimate)

@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The files of a database as of one flush, which RocksDB does not delete until this is closed.
  *
- * <p>RocksDB's own checkpoints begin with a flush of whatever was written by then, so they have no
- * position that is known beforehand, unless writes wait for them.
+ * <p>RocksDB's own checkpoints are not used: they flush whatever has been written by then, so their
+ * position is unknown beforehand unless all writes are blocked.
  */
 final class LiveFiles implements AutoCloseable {
 
@@ -43,7 +43,7 @@ final class LiveFiles implements AutoCloseable {
     /**
      * Begins to flush all writes. Nothing may be written during this call.
      *
-     * @return null if the disk is full: the apply thread must not wait for room
+     * @return null if the disk is full: the apply thread must not wait for free space
      */
     static @Nullable LiveFiles flush(Database database) throws IOException {
         long errors = database.rocks().backgroundErrors();
@@ -62,7 +62,7 @@ final class LiveFiles implements AutoCloseable {
     /**
      * Waits for the flush, and lists the files.
      *
-     * @return empty if a later flush has overtaken it
+     * @return empty if a later flush has completed too, so that the files are beyond the position
      */
     Optional<List<Checkpoint.Part>> await(BooleanSupplier isCancelled) throws IOException {
         if (!isKept) {

@@ -28,20 +28,23 @@ import org.rocksdb.Status;
 import org.rocksdb.WriteBatch;
 
 /**
- * An open RocksDB database, whose errors name its directory.
+ * A thin wrapper around an open RocksDB database. It turns RocksDB's errors into exceptions that
+ * name the directory.
  *
- * <p>Invariant: nothing of it is used after {@link #close}. The owner makes sure of that, since
+ * <p>Invariant: no native resource is used after {@link #close}. The owner must ensure that, since
  * RocksDB does not check.
  */
 final class NativeDatabase {
 
-    /** The time between two tries while writes are stopped. */
+    /** The delay between two attempts while RocksDB has stopped writes. */
     private static final long STOPPED_NANOS = 1_000_000;
 
-    /** More than the files that describe all families. */
+    /**
+     * The free space required to create families. It exceeds the size of RocksDB's options files.
+     */
     private static final long FAMILY_SPACE_BYTES = 8L << 20;
 
-    /** Only the message tells a failed read from a failed write or sync. */
+    /** Only RocksDB's message distinguishes a failed read from a failed write or sync. */
     private static final Pattern FAILED_TABLE_READ = Pattern.compile("While pread .*\\.sst: ");
 
     /** The number of the {@link #system} family. */
@@ -52,7 +55,9 @@ final class NativeDatabase {
     private final RocksDB db;
     private final ColumnFamilyHandle system;
 
-    /** The families that it had when it was opened, by their names in RocksDB; no system family. */
+    /**
+     * The families that existed at opening, by their names in RocksDB, without the system family.
+     */
     private final Map<String, ColumnFamilyHandle> found;
 
     private final FamilySizes sizes = new FamilySizes();
@@ -87,7 +92,7 @@ final class NativeDatabase {
         return open(directory, tuning, false, RocksDB::openReadOnly);
     }
 
-    /** One of the ways in which RocksDB opens a database. */
+    /** One of RocksDB's {@code open} methods. */
     private interface Opening {
         RocksDB open(
                 DBOptions options,
@@ -151,21 +156,24 @@ final class NativeDatabase {
     }
 
     /**
-     * Makes sure that families can be created. If RocksDB runs out of room halfway, the families
-     * exist but cannot be used.
+     * Checks that there is enough free space to create families. If the disk fills up halfway, the
+     * families exist but cannot be used.
      */
     void requireSpaceForFamilies() throws StoreFullException {
         File disk = directory.toFile();
         // The size is 0 if the file system does not report it.
         if (disk.getUsableSpace() < FAMILY_SPACE_BYTES && disk.getTotalSpace() > 0) {
             throw new StoreFullException(
-                    "the database " + directory + " has no room for another column family", null);
+                    "the database "
+                            + directory
+                            + " has too little free space for another column family",
+                    null);
         }
     }
 
     /**
-     * Creates families together: for each call, RocksDB writes and reads back the options of all
-     * families.
+     * Creates several families in one call, since each call makes RocksDB write and verify the
+     * options of all families.
      */
     List<ColumnFamilyHandle> createFamilies(List<String> names) throws IOException {
         List<byte[]> encoded = new ArrayList<>();
@@ -177,7 +185,10 @@ final class NativeDatabase {
         }
     }
 
-    /** Drops families together, for the same reason, and frees their handles. */
+    /**
+     * Drops several families in one call, which is cheaper than one call for each, and frees their
+     * handles.
+     */
     void dropFamilies(List<ColumnFamilyHandle> families) throws IOException {
         if (families.isEmpty()) {
             return;
@@ -190,27 +201,27 @@ final class NativeDatabase {
         }
     }
 
-    /** Writes all of {@code batch} in one step, durable on return. */
+    /** Writes all of {@code batch} atomically. It is durable on return. */
     void writeDurably(Batch batch) throws IOException {
-        try (WriteBatch whole = new WriteBatch(batch.encode())) {
-            db.write(options.durableWrite(), whole);
+        try (WriteBatch encoded = new WriteBatch(batch.encode())) {
+            db.write(options.durableWrite(), encoded);
         } catch (RocksDBException e) {
             throw failure("cannot be written", e);
         }
     }
 
     /**
-     * Writes all of {@code batch} in one step, durable with the next flush.
+     * Writes all of {@code batch} atomically. It becomes durable with the next flush.
      *
-     * <p>While memory is full, this waits outside of RocksDB. A write that waits inside would keep
-     * RocksDB from continuing after a full disk, and would wait for ever.
+     * <p>While the memtables are full, this waits outside of RocksDB. A write that waited inside
+     * would keep RocksDB from recovering after a full disk, and would wait forever.
      *
      * @throws StoreFullException if this would wait while the database is {@link #abortWaits
      *     closing}
      */
     void writeUnlogged(Batch batch) throws IOException {
-        try (WriteBatch whole = new WriteBatch(batch.encode())) {
-            while (!isWritten(whole)) {
+        try (WriteBatch encoded = new WriteBatch(batch.encode())) {
+            while (!isWritten(encoded)) {
                 if (closing) {
                     throw new StoreFullException(
                             "the database " + directory + " closes, and cannot be written", null);
@@ -222,10 +233,10 @@ final class NativeDatabase {
         }
     }
 
-    /** Returns false if writes are stopped at present. */
-    private boolean isWritten(WriteBatch whole) throws RocksDBException {
+    /** Returns false if writes are currently stopped. */
+    private boolean isWritten(WriteBatch encoded) throws RocksDBException {
         try {
-            db.write(options.nonBlockingWrite(), whole);
+            db.write(options.nonBlockingWrite(), encoded);
             return true;
         } catch (RocksDBException e) {
             Status status = e.getStatus();
@@ -237,8 +248,8 @@ final class NativeDatabase {
     }
 
     /**
-     * Makes all earlier writes durable. RocksDB flushes only the given families in one step, so
-     * they have to be all families in use and {@link #system}.
+     * Makes all earlier writes durable. RocksDB flushes only the given families atomically, so they
+     * have to be all families in use and {@link #system}.
      */
     void flush(List<ColumnFamilyHandle> all) throws IOException {
         try {
@@ -266,7 +277,10 @@ final class NativeDatabase {
         }
     }
 
-    /** No file is deleted until {@link #releaseFiles} was called as often. */
+    /**
+     * Prevents the deletion of files until {@link #releaseFiles} has been called as often as this
+     * method.
+     */
     void keepFiles() throws IOException {
         try {
             db.disableFileDeletions();
@@ -327,7 +341,10 @@ final class NativeDatabase {
         return db.newIterator(family, reading);
     }
 
-    /** Called after a loop over {@code iterator}, which ends early if reading fails. */
+    /**
+     * Throws if reading has failed. Call this after a loop over {@code iterator}, since a failure
+     * looks like the end of the data.
+     */
     void requireNoError(RocksIterator iterator) throws IOException {
         try {
             iterator.status();
@@ -336,7 +353,7 @@ final class NativeDatabase {
         }
     }
 
-    /** The size of keys and values; an estimate unless they are few. */
+    /** The size of keys and values; exact for a small family, and otherwise an estimate. */
     StoreSize size(ColumnFamilyHandle family) throws IOException {
         try {
             long changes = db.getLongProperty(family, "rocksdb.num-entries-active-mem-table");
@@ -375,7 +392,7 @@ final class NativeDatabase {
         return db;
     }
 
-    /** Decides whether the disk has room to compact files; for tests only. */
+    /** RocksDB's monitor of free disk space, for tests only. */
     SstFileManager space() {
         return options.space();
     }
@@ -388,7 +405,9 @@ final class NativeDatabase {
         return failure;
     }
 
-    /** The sizes of the table files in use, by path. Throws if an earlier call has met damage. */
+    /**
+     * The sizes of the table files in use, by path. Throws if an earlier call has detected damage.
+     */
     NavigableMap<String, Long> tables() throws DamagedDatabaseException {
         DamagedDatabaseException known = damage;
         if (known != null) {
@@ -422,7 +441,9 @@ final class NativeDatabase {
                         || FAILED_TABLE_READ.matcher(String.valueOf(e.getMessage())).find());
     }
 
-    /** Ends all waits for room, so that the locks for closing become free. */
+    /**
+     * Aborts all waits for free space, so that their threads release the locks that closing needs.
+     */
     void abortWaits() {
         closing = true;
     }

@@ -8,9 +8,9 @@ import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.RocksDB;
 
 /**
- * Loads RocksDB's native library. The system loads only files, so the library is copied from its
- * jar to the temporary folder. It is deleted there as soon as it is loaded, so a killed process
- * leaves nothing behind.
+ * Loads RocksDB's native library. The operating system can load it only from a file, so the library
+ * is copied from its jar to the temporary folder. It is deleted there as soon as it is loaded, so a
+ * killed process leaves nothing behind.
  */
 final class NativeLibrary {
 
@@ -32,7 +32,7 @@ final class NativeLibrary {
         }
     }
 
-    /** The folder that RocksDB's own variable names, or else that of the system. */
+    /** The folder that RocksDB's environment variable names, or else the JVM's temporary folder. */
     static Path temporary(Map<String, String> environment) {
         String named = environment.getOrDefault(VARIABLE, "");
         return Path.of(named.isEmpty() ? System.getProperty("java.io.tmpdir") : named)
@@ -50,7 +50,7 @@ final class NativeLibrary {
             }
         } catch (IOException | LinkageError | RuntimeException e) {
             throw new IOException(
-                    "RocksDB's native library cannot be loaded by way of the temporary folder "
+                    "RocksDB's native library cannot be loaded through the temporary folder "
                             + temporary
                             + ", which must be there, be writable, have 20 MB free and allow"
                             + " programs (no noexec); "
@@ -65,7 +65,8 @@ final class NativeLibrary {
         try {
             StoreDirectory.deleteTree(folder);
         } catch (IOException e) {
-            // Some systems keep a library until the process ends; then its loader deletes it.
+            // Some systems lock a loaded library until the process exits; RocksDB's loader deletes
+            // it then.
             folder.toFile().deleteOnExit();
         }
     }

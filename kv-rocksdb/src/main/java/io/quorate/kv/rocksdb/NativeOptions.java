@@ -28,27 +28,31 @@ final class NativeOptions implements AutoCloseable {
     private static final int BLOCK_BYTES = 4 << 10;
     private static final double BLOOM_BITS_PER_KEY = 10;
 
-    /** The share of a memtable for its Bloom filter, which spares most reads a search in it. */
+    /** The share of a memtable for its Bloom filter, which lets most reads skip the memtable. */
     private static final double MEMTABLE_FILTER_SHARE = 0.005;
 
-    /** One takes writes, while a snapshot's flush may queue behind another. */
+    /** One memtable takes writes, while a snapshot's flush may queue behind another flush. */
     private static final int MEMTABLES_MAX = 3;
 
     /**
-     * Files are written back in parts of this size, so that no large sync delays those of the log.
+     * Files are synced incrementally in chunks of this size, so that no large sync delays the syncs
+     * of the log.
      */
     private static final long SYNC_BYTES = 1 << 20;
 
-    /** Each checkpoint copies the manifest. */
+    /** Keeps the manifest small, since each checkpoint copies it. */
     private static final long MANIFEST_BYTES_MAX = 16 << 20;
 
     /**
-     * A file with this number of successive deletions is compacted soon, since reads have to pass
-     * over them.
+     * A file with this number of successive deletions is compacted soon, since reads have to skip
+     * them.
      */
     private static final long DELETIONS_MAX = 4_096;
 
-    /** So is a file with this share of deletions, however few: each may free a large old value. */
+    /**
+     * A file with this share of deletions is also compacted soon, however small it is: each
+     * deletion may free a large old value.
+     */
     private static final double DELETIONS_SHARE_MAX = 0.4;
 
     private final LRUCache cache;
@@ -85,8 +89,8 @@ final class NativeOptions implements AutoCloseable {
                         .setMemtableWholeKeyFiltering(true)
                         .setMemtablePrefixBloomSizeRatio(MEMTABLE_FILTER_SHARE)
                         .setCompressionType(tuning.compression())
-                        // Writes are stopped, but not slowed down before: a slowed write waits
-                        // inside RocksDB, and waits for ever if writes are then stopped.
+                        // Writes are stopped without a slowdown before: a slowed write waits inside
+                        // RocksDB, and would wait forever if writes were then stopped.
                         .setLevel0SlowdownWritesTrigger(STOP_FILES)
                         .setLevel0StopWritesTrigger(STOP_FILES)
                         .setSoftPendingCompactionBytesLimit(STOP_BYTES)
@@ -98,8 +102,9 @@ final class NativeOptions implements AutoCloseable {
                                         .setDataBlockIndexType(
                                                 DataBlockIndexType.kDataBlockBinaryAndHash)
                                         .setFilterPolicy(bloom)
-                                        // In parts: the filter of a large file would not fit one
-                                        // of the cache's shards, and each read would load it.
+                                        // Partitioned, since the filter of a large file would not
+                                        // fit into a shard of the cache, and each read would reload
+                                        // it.
                                         .setIndexType(IndexType.kTwoLevelIndexSearch)
                                         .setPartitionFilters(true)
                                         .setCacheIndexAndFilterBlocks(true)
@@ -111,8 +116,8 @@ final class NativeOptions implements AutoCloseable {
                         .setMaxOpenFiles(tuning.openFilesMax())
                         .setBytesPerSync(SYNC_BYTES)
                         .setMaxManifestFileSize(MANIFEST_BYTES_MAX)
-                        // Without a log a crash takes all data that was not flushed. It must take
-                        // the same from all column families, or the position would not fit.
+                        // Without a log, a crash loses all unflushed data. All column families must
+                        // lose the same writes, or they would not match the stored position.
                         .setAtomicFlush(true)
                         // The store flushes when it closes, unless a write failed.
                         .setAvoidFlushDuringShutdown(true)
@@ -121,18 +126,21 @@ final class NativeOptions implements AutoCloseable {
                         .setWalRecoveryMode(WALRecoveryMode.TolerateCorruptedTailRecords)
                         // A failed write is final until the store is opened again.
                         .setMaxBgErrorResumeCount(0)
-                        // Handles a full disk: waits for room, and then writes new files.
+                        // Handles a full disk: waits for free space, and then writes new files.
                         .setSstFileManager(space)
                         .setInfoLogLevel(InfoLogLevel.INFO_LEVEL)
                         .setMaxLogFileSize(INFO_LOG_BYTES)
                         .setKeepLogFileNum(INFO_LOG_FILES);
     }
 
-    /** Only options of a whole database take the collector. */
+    /**
+     * RocksDB accepts the collector only through {@link Options}, so the family options are derived
+     * from those.
+     */
     private ColumnFamilyOptions familyOptions() {
-        try (Options whole = new Options()) {
-            whole.setTablePropertiesCollectorFactory(List.of(deletions));
-            return new ColumnFamilyOptions(whole);
+        try (Options combined = new Options()) {
+            combined.setTablePropertiesCollectorFactory(List.of(deletions));
+            return new ColumnFamilyOptions(combined);
         }
     }
 
@@ -152,7 +160,9 @@ final class NativeOptions implements AutoCloseable {
         return durableWrite;
     }
 
-    /** Not logged, and fails where others would wait. */
+    /**
+     * Options for a write without the log, which fails instead of waiting if writes are stopped.
+     */
     WriteOptions nonBlockingWrite() {
         return nonBlockingWrite;
     }

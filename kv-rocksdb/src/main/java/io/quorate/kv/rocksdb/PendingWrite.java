@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Operations that are written in one step, with the column families as they are afterwards. */
+/** Operations that are written atomically, and the column families that result from them. */
 final class PendingWrite {
 
     private final Database database;
@@ -28,7 +28,7 @@ final class PendingWrite {
      */
     private record Entry(int family, Bytes key, @Nullable Bytes value) {}
 
-    /** The number of entries from which on sorting pays off. */
+    /** The minimum number of entries for which sorting pays off. */
     private static final int SORTED_MIN = 16;
 
     private static final Comparator<Entry> BY_FAMILY_AND_KEY =
@@ -76,17 +76,17 @@ final class PendingWrite {
         outcomes.add(done);
     }
 
-    /** The remaining step of an operation. */
-    private interface Rest {
+    /** The part of an operation that may throw an {@link IOException}, which a handler cannot. */
+    private interface Remainder {
         void run() throws IOException;
     }
 
-    private static final Rest NOTHING = () -> {};
+    private static final Remainder NOTHING = () -> {};
 
-    private final KvOperation.Handler<Rest> writer =
+    private final KvOperation.Handler<Remainder> writer =
             new KvOperation.Handler<>() {
                 @Override
-                public Rest onPut(KvOperation.Put put) {
+                public Remainder onPut(KvOperation.Put put) {
                     int family = existing(put.columnFamily()).number();
                     entries.add(new Entry(family, put.key(), put.value()));
                     payload += put.key().size() + put.value().size();
@@ -94,7 +94,7 @@ final class PendingWrite {
                 }
 
                 @Override
-                public Rest onDelete(KvOperation.Delete delete) {
+                public Remainder onDelete(KvOperation.Delete delete) {
                     int family = existing(delete.columnFamily()).number();
                     entries.add(new Entry(family, delete.key(), null));
                     payload += delete.key().size();
@@ -102,12 +102,12 @@ final class PendingWrite {
                 }
 
                 @Override
-                public Rest onCreateColumnFamily(KvOperation.CreateColumnFamily create) {
+                public Remainder onCreateColumnFamily(KvOperation.CreateColumnFamily create) {
                     return () -> createFamily(create.columnFamily());
                 }
 
                 @Override
-                public Rest onDropColumnFamily(KvOperation.DropColumnFamily drop) {
+                public Remainder onDropColumnFamily(KvOperation.DropColumnFamily drop) {
                     return () -> dropFamily(drop.columnFamily());
                 }
             };
@@ -142,9 +142,9 @@ final class PendingWrite {
     }
 
     /**
-     * The operations and the position, ready to be written. Many of them are written in the order
-     * of their keys, since RocksDB finds the place of an entry faster if it is near the last one.
-     * Of entries with the same key, the last one is enough.
+     * The encoded operations and position. A large batch is sorted by key, since RocksDB inserts an
+     * entry faster if it is near the previous one. Of several entries for one key, a sorted batch
+     * keeps only the last.
      */
     Batch batch() {
         boolean sorted = entries.size() >= SORTED_MIN;
@@ -181,12 +181,12 @@ final class PendingWrite {
         return outcomes;
     }
 
-    /** The column families afterwards. */
+    /** The column families after this write. */
     TreeMap<String, Family> families() {
         return families;
     }
 
-    /** The column families that nothing needs once the change is durable. */
+    /** The dropped column families, which can be deleted once this write is durable. */
     List<Family> dropped() {
         return dropped;
     }

@@ -18,7 +18,8 @@ import org.rocksdb.RocksIterator;
 import org.rocksdb.Snapshot;
 
 /**
- * The state of a database at one moment. Closing it waits until no thread reads from it.
+ * A point-in-time view of a database that can stay open for long, for snapshots, digests and held
+ * versions. Closing it waits until no thread reads from it.
  *
  * <p>Invariant: while it is open, its database stays open and keeps its families.
  */
@@ -36,7 +37,7 @@ final class PinnedView implements KvContents, HeldState {
     private boolean closed;
 
     /**
-     * Opens a view of the present state.
+     * Opens a view of the current state.
      *
      * @param families in the order of their names
      * @param abortable whether {@link #abort} may interrupt a {@link #forEach}
@@ -64,7 +65,7 @@ final class PinnedView implements KvContents, HeldState {
         return families.contains(family);
     }
 
-    /** Closes the view without waiting for the end of an abortable read. */
+    /** Closes the view, and interrupts a running read if the view is abortable. */
     void abort() {
         cancelled = abortable;
         close();
@@ -86,14 +87,20 @@ final class PinnedView implements KvContents, HeldState {
         }
     }
 
-    /** As {@link LiveFiles#await}, for a flush that began with this view. The view closes them. */
+    /**
+     * As {@link LiveFiles#await}, for a flush that began with this view. The view takes over
+     * closing {@code files}.
+     */
     synchronized Optional<List<Checkpoint.Part>> await(LiveFiles files) throws IOException {
         requireUsable();
         kept = files;
         return files.await(() -> cancelled);
     }
 
-    /** The state as snapshots and digests show it, whatever the kind of store. */
+    /**
+     * The contents in the portable form of snapshots and digests, which is the same for every kind
+     * of store.
+     */
     KvContents portable() {
         return UnpackedContents.withDeferredWrites(this, this);
     }

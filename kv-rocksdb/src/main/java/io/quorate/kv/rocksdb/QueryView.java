@@ -15,7 +15,9 @@ import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.Snapshot;
 
-/** A database as of one moment, for one query. No column family is deleted while it is open. */
+/**
+ * A point-in-time view of a database, for one query. No column family is deleted while it is open.
+ */
 final class QueryView implements KvView, AutoCloseable {
 
     private final NativeDatabase db;
@@ -25,13 +27,13 @@ final class QueryView implements KvView, AutoCloseable {
     private final ReadOptions reading;
 
     /**
-     * Tasks that close the iterators and their options, the newest first, and the snapshot if this
-     * object owns it.
+     * The cleanup tasks, the newest first. They close the iterators and their options, and the
+     * snapshot if this view owns it.
      */
     private final Deque<Runnable> opened = new ArrayDeque<>();
 
     /**
-     * Opens a view of the present state.
+     * Opens a view of the current state.
      *
      * @param position a position that was applied before
      */
@@ -40,7 +42,7 @@ final class QueryView implements KvView, AutoCloseable {
         opened.add(() -> db.release(snapshot));
     }
 
-    /** Shows a snapshot that stays open. */
+    /** Opens a view of a RocksDB snapshot that the caller owns. */
     QueryView(
             NativeDatabase db, TreeMap<String, Family> families, long position, Snapshot snapshot) {
         this.db = db;

@@ -9,7 +9,7 @@ import java.util.List;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.RocksIterator;
 
-/** Reads ranges. The iterator sees the state of one moment. */
+/** Reads a range with one iterator, which sees a point-in-time view. */
 final class RangeReader {
 
     private RangeReader() {}

@@ -9,7 +9,10 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
 
-/** Reads the table files and the manifest of a store, which a snapshot has copied. */
+/**
+ * Verifies and exports checkpoints: snapshots that consist of copies of a store's table files and
+ * manifest.
+ */
 public final class RocksCheckpointFormat implements CheckpointFormat {
 
     /** Reads a database that is open. */
@@ -51,7 +54,10 @@ public final class RocksCheckpointFormat implements CheckpointFormat {
                 });
     }
 
-    /** RocksDB finds files by their original names, so it opens a directory of symbolic links. */
+    /**
+     * RocksDB finds files by their original names, so this opens the checkpoint through a directory
+     * of symbolic links.
+     */
     private static void read(long position, Map<String, Path> files, Reader reader)
             throws IOException {
         NativeLibrary.load();

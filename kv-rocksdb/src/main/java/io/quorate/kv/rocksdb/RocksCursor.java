@@ -6,7 +6,10 @@ import java.io.IOException;
 import java.util.Optional;
 import org.rocksdb.RocksIterator;
 
-/** RocksDB's iterator, but a failure throws instead of looking like the end. */
+/**
+ * A cursor over a RocksDB iterator. It throws on a read failure, which the iterator would report as
+ * the end of the data.
+ */
 final class RocksCursor implements KvCursor, AutoCloseable {
 
     private final NativeDatabase db;
@@ -73,10 +76,10 @@ final class RocksCursor implements KvCursor, AutoCloseable {
         return Bytes.wrap(entries.value());
     }
 
-    /** RocksDB does not check, and would read invalid memory. */
+    /** RocksDB does not check that an iterator is valid, and would read invalid memory. */
     private void requireEntry() {
         if (!entries.isValid()) {
-            throw new IllegalStateException("the cursor stands on no entry");
+            throw new IllegalStateException("the cursor is not on an entry");
         }
     }
 

@@ -68,7 +68,7 @@ public final class RocksKvStoreProvider implements KvStoreProvider {
                         e);
     }
 
-    /** The message of a file system's exception is often its path alone. */
+    /** Includes the class of a file system exception, since its message is often only the path. */
     private static String reason(IOException e) {
         return e instanceof FileSystemException ? e.toString() : String.valueOf(e.getMessage());
     }

@@ -26,7 +26,8 @@ final class RocksSnapshot implements StateSnapshot {
     private final Durability durability;
 
     /**
-     * @param files of the flush that began with the view; null if there is to be no checkpoint
+     * @param files the files of the flush that started with the view; null if this snapshot offers
+     *     no checkpoint
      */
     RocksSnapshot(PinnedView view, @Nullable LiveFiles files, Durability durability) {
         this.view = view;

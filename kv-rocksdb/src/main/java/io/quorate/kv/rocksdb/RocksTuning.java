@@ -18,7 +18,7 @@ import org.rocksdb.CompressionType;
  * @param compression how files are compressed
  * @param backgroundJobs how many threads may write and merge files
  * @param openFilesMax how many files may be open
- * @param checkpointBytesMin the size from which snapshots are checkpoints
+ * @param checkpointBytesMin the store size at and above which snapshots are checkpoints
  * @param logged whether each write goes to a log and is durable when it returns; otherwise it is
  *     durable with the next flush
  */
@@ -31,11 +31,11 @@ record RocksTuning(
         long checkpointBytesMin,
         boolean logged) {
 
-    /** For reading a checkpoint once. */
+    /** Small buffers, for reading a checkpoint once. */
     static final RocksTuning FOR_CHECKPOINTS =
             new RocksTuning(8 << 20, 1 << 20, CompressionType.NO_COMPRESSION, 1, 64, 0, false);
 
-    /** The value of a size that follows the memory. */
+    /** The value of a size setting that means "derive it from the machine's memory". */
     private static final long AUTOMATIC = 0;
 
     private static final long CACHE_BYTES_MIN = 1L << 20;
@@ -88,7 +88,7 @@ record RocksTuning(
                         .getTotalMemorySize());
     }
 
-    /** FamilySizes that are neither automatic nor usable. */
+    /** Reports sizes that are set explicitly, but too small. */
     static List<SettingProblem> problems(Settings settings) {
         return Stream.of(
                         tooSmall(settings, "block_cache_bytes", CACHE_BYTES_MIN),
@@ -124,7 +124,8 @@ record RocksTuning(
     }
 
     /**
-     * Whether the snapshot of a store of this size is a checkpoint. A logged store has no engine.
+     * Whether the snapshot of a store of this size is a checkpoint. A logged store belongs to a
+     * standalone node, which takes no checkpoints.
      */
     boolean takesCheckpoint(long storedBytes) {
         return !logged && storedBytes >= checkpointBytesMin;

@@ -40,13 +40,13 @@ final class StoreDirectory implements AutoCloseable {
         this.lock = lock;
     }
 
-    /** Reserves the directory for this process, and creates it if it is absent. */
+    /** Locks the directory for this process, and creates it if it is absent. */
     static StoreDirectory open(Path directory) throws IOException {
         DurableFiles.createDirectories(directory);
         return new StoreDirectory(directory, DirectoryLock.acquire(directory));
     }
 
-    /** The directory without a lock, so another process could use it. */
+    /** Opens the directory without locking it, so another process could use it at the same time. */
     static StoreDirectory unlocked(Path directory) {
         return new StoreDirectory(directory, () -> {});
     }
@@ -137,7 +137,7 @@ final class StoreDirectory implements AutoCloseable {
         Files.delete(building(number));
     }
 
-    /** Deletes a database that has a successor. It does no harm if that fails. */
+    /** Deletes a database that has a successor. A failure is only logged. */
     void deleteReplaced(long number) {
         try {
             deleteTree(database(number));
@@ -146,10 +146,7 @@ final class StoreDirectory implements AutoCloseable {
         }
     }
 
-    /**
-     * Whether a {@link #commit} failed so late that either database may be the store's after a
-     * crash.
-     */
+    /** Whether a {@link #commit} failed so late that a restart may open either database. */
     boolean isAmbiguous() {
         return ambiguous;
     }

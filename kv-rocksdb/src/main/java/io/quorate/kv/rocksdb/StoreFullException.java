@@ -3,7 +3,7 @@ package io.quorate.kv.rocksdb;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** The disk has no room. RocksDB has written nothing, and continues when there is room. */
+/** The disk is full. RocksDB has written nothing, and continues once space is free. */
 final class StoreFullException extends IOException {
 
     private static final long serialVersionUID = 1L;

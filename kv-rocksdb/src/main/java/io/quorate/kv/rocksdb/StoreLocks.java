@@ -101,7 +101,7 @@ final class StoreLocks {
                     throw e;
                 }
                 if (isFirst) {
-                    LOG.warn("writes wait until there is room: {}", full.getMessage());
+                    LOG.warn("writes wait until the disk has free space: {}", full.getMessage());
                 }
                 LockSupport.parkNanos(RETRY_NANOS);
             }

@@ -20,8 +20,8 @@ final class TableScrub {
     private String last = "";
 
     /**
-     * The newest file when the present pass began. Without it, new files could prolong a pass for
-     * ever.
+     * The newest file when the current pass began. The pass ends there, since new files could
+     * otherwise prolong it forever.
      */
     private String end = "";
 

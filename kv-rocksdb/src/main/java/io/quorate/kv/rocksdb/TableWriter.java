@@ -43,7 +43,7 @@ final class TableWriter implements AutoCloseable {
         }
     }
 
-    /** Ends the file, if there is one. The next entry begins another. */
+    /** Finishes and ingests the current file, if there is one. The next entry starts a new file. */
     void ingestInto(Family family) throws IOException {
         if (bytes == 0) {
             return;

@@ -8,7 +8,7 @@
  *
  * <p>In a database, RocksDB's family {@code default} holds the store's metadata: the applied
  * position, and which of RocksDB's families ({@code family-ID}) holds which column family. So
- * creating and dropping a column family is a change of keys, written in one step with the data and
+ * creating and dropping a column family is a change of keys, written atomically with the data and
  * the position; a crash keeps all of them or none. RocksDB's families are created before such a
  * write, and dropped after it is durable.
  */

@@ -53,7 +53,7 @@ final class RocksLifecycleTest {
      * one at a time would take two numbers each.
      */
     @Test
-    void manyColumnFamiliesAreMadeTogether() {
+    void manyColumnFamiliesAreCreatedTogether() {
         RocksKvStore store = Stores.open(scratch.resolve("a"), false);
         for (int i = 0; i < 100; i++) {
             Stores.apply(store, Stores.create("f" + i));

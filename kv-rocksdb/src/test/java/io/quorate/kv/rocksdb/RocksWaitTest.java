@@ -67,7 +67,7 @@ final class RocksWaitTest {
     }
 
     @Test
-    void aWriteThatWaitsForRoomDoesNotKeepTheStoreFromClosing() throws Exception {
+    void aWriteThatWaitsForSpaceDoesNotKeepTheStoreFromClosing() throws Exception {
         CompletableFuture<Void> writer = CompletableFuture.runAsync(this::writeUntilThatFails);
         await(this::isStopped);
         CompletableFuture<Void> closing = CompletableFuture.runAsync(store::close);
@@ -80,7 +80,7 @@ final class RocksWaitTest {
 
     /** Then RocksDB stops writes now and then, and does not let them go on. */
     @Test
-    void aStoreThatHasNoRoomToMergeFilesCloses() throws Exception {
+    void aStoreThatHasNoSpaceToCompactCloses() throws Exception {
         store.database().space().setMaxAllowedSpaceUsage(1L << 50);
         store.database().space().setCompactionBufferSize(1L << 60);
         db.continueBackgroundWork();
@@ -93,11 +93,11 @@ final class RocksWaitTest {
 
     /** Otherwise each try leaves one behind. */
     @Test
-    void aColumnFamilyThatWaitsForRoomIsMadeOnce() throws Exception {
+    void aColumnFamilyThatWaitsForSpaceIsCreatedOnce() throws Exception {
         store.database().abortWaits();
-        assertHasNoRoom(this::writeUntilThatFails);
+        assertDiskIsFull(this::writeUntilThatFails);
         for (int i = 0; i < 5; i++) {
-            assertHasNoRoom(() -> Stores.apply(store, Stores.create("b"), Stores.create("c")));
+            assertDiskIsFull(() -> Stores.apply(store, Stores.create("b"), Stores.create("c")));
         }
         db.continueBackgroundWork();
         Stores.apply(store, Stores.create("b"), Stores.create("c"));
@@ -111,7 +111,7 @@ final class RocksWaitTest {
     }
 
     /** A thread that is interrupted does not try again. */
-    private static void assertHasNoRoom(ThrowingCallable write) {
+    private static void assertDiskIsFull(ThrowingCallable write) {
         Thread.currentThread().interrupt();
         assertThatThrownBy(write)
                 .isInstanceOf(UncheckedIOException.class)

@@ -7,7 +7,8 @@ import java.util.function.Predicate;
 /**
  * Ordered keys with values and deadlines. A key is gone once the group's time reaches its deadline.
  *
- * <p>A change throws a {@link io.quorate.kv.KvException} in a query, and if it breaks a limit.
+ * <p>A write throws a {@link io.quorate.kv.KvException} if the program runs as a query, or if the
+ * write exceeds a limit.
  */
 public interface Keyspace {
 
@@ -28,7 +29,7 @@ public interface Keyspace {
         put(key, value, NEVER);
     }
 
-    /** Sets a key and its deadline. A deadline that is reached already removes the key. */
+    /** Sets a key and its deadline. A deadline that has passed removes the key. */
     void put(Bytes key, Bytes value, long deadlineMillis);
 
     /** Removes a key, whether it exists or not. */

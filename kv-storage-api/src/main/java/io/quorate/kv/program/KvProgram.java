@@ -17,9 +17,10 @@ public interface KvProgram {
     String name();
 
     /**
-     * The version of its behaviour, from 1 up. The log names it, so a version never changes once it
-     * was called. A node can have several versions; a call runs the newest one that all members
-     * have. A version must read the data of all earlier ones.
+     * The version of its behaviour, from 1 up. The log records it, so the behaviour of a version
+     * must never change once it has been called. A node can have several versions; a call runs the
+     * newest one that all members have. Each version must be able to read the data of all earlier
+     * ones.
      */
     default int version() {
         return 1;

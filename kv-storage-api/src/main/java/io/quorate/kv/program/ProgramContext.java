@@ -3,15 +3,18 @@ package io.quorate.kv.program;
 import io.quorate.kv.KvLimits;
 import java.util.Random;
 
-/** The state as one run of a program sees it, with its own changes. Valid only during that run. */
+/**
+ * The state as one run of a program sees it, including the run's own changes. Valid only during
+ * that run.
+ */
 public interface ProgramContext {
 
     /** The largest reply. */
     int REPLY_BYTES_MAX = 8 << 20;
 
     /**
-     * The most bytes that one call changes: the keys with their new values, and the old values of
-     * column families.
+     * The most bytes that one call may change. This counts the keys and their new values, and in
+     * column families also the old values.
      */
     int CHANGED_BYTES_MAX = 64 << 20;
 
@@ -26,7 +29,7 @@ public interface ProgramContext {
 
     /**
      * Random numbers that are the same on every replica, and so are predictable. Each query gets
-     * others.
+     * different ones.
      */
     Random random();
 
@@ -37,8 +40,8 @@ public interface ProgramContext {
     KvLimits limits();
 
     /**
-     * A table that only this program sees. It exists from its first write on. Each table is a
-     * column family of the store, so a program should use few.
+     * A table that only this program sees. Its first write creates it. Each table is a column
+     * family of the store, so a program should use few.
      *
      * @param name 1 to 24 lower-case letters, digits or '-'
      * @throws io.quorate.kv.KvException if the name is invalid
@@ -46,8 +49,8 @@ public interface ProgramContext {
     ProgramTable table(String name);
 
     /**
-     * A column family of clients. Watches, transactions and reads of old versions see its changes
-     * like any others.
+     * One of the column families that clients use. Watches, transactions and reads of old versions
+     * see the program's changes like any others.
      *
      * @throws io.quorate.kv.KvException if there is none of this name
      */

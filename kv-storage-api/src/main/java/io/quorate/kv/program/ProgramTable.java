@@ -6,7 +6,7 @@ package io.quorate.kv.program;
  */
 public interface ProgramTable extends Keyspace {
 
-    /** The number of keys. It includes expired keys in the moments before they are deleted. */
+    /** The number of keys. It includes expired keys that are not deleted yet. */
     long size();
 
     /** How many of these keys have a deadline. */

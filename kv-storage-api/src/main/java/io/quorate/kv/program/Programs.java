@@ -37,8 +37,8 @@ public final class Programs {
     /**
      * The programs on the class path or module path.
      *
-     * @throws io.quorate.api.ConsensusException if one cannot be loaded, or as {@link #of}; the
-     *     message names the class
+     * @throws io.quorate.api.ConsensusException if one cannot be loaded, or is refused as by {@link
+     *     #of}; the message names the class
      */
     public static Programs onClassPath() {
         try {

@@ -14,8 +14,8 @@ import java.util.Optional;
  *
  * <ul>
  *   <li>{@code put FAMILY KEY VALUE MILLIS} sets a key that expires.
- *   <li>{@code left FAMILY KEY} replies with the time that a key has left; with nothing if the key
- *       does not exist or does not expire.
+ *   <li>{@code left FAMILY KEY} replies with the time that a key has left. The reply is empty if
+ *       the key does not exist or does not expire.
  * </ul>
  */
 public final class TimeToLive implements KvProgram {
@@ -30,7 +30,7 @@ public final class TimeToLive implements KvProgram {
 
     TimeToLive() {}
 
-    /** The call that sets a key for a time. */
+    /** The call that sets a key with a time to live. */
     public static ProgramCall put(String columnFamily, Bytes key, Bytes value, long millis) {
         return new ProgramCall(
                 ID.name(), List.of(PUT, Bytes.utf8(columnFamily), key, value, decimal(millis)));

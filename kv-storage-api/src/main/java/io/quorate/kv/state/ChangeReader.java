@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads the changes of one version after the other, as far back as the window reaches. */
+/** Reads one page of changes for a watch from the {@link Window}, in version order. */
 final class ChangeReader {
 
     private static final int CHANGES_MAX = 1_000;
@@ -30,7 +30,7 @@ final class ChangeReader {
     }
 
     /**
-     * The changes that fit into a page; those of one version stay together.
+     * The changes that fit into a page; the changes of one version are never split.
      *
      * @throws KvException if the state before the first version is not kept, or the column family
      *     did not exist then

@@ -12,10 +12,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The pending changes of a batch of commands, which later commands of the batch see. */
+/**
+ * The changes of a batch of commands that are not stored yet. Later commands of the batch read
+ * through them.
+ */
 final class Changes {
 
-    /** The approximate memory of a pending change without its bytes. */
+    /** The approximate heap size of a pending change, excluding its key and value. */
     private static final int OVERHEAD_BYTES = 128;
 
     private final KvStore store;
@@ -26,14 +29,13 @@ final class Changes {
     private long position;
     private long heldBytes;
 
-    /** Begins without changes. */
     Changes(KvStore store, Families clientFamilies, VersionHistory history) {
         this.store = store;
         this.clientFamilies = clientFamilies;
         this.history = history;
     }
 
-    /** The changes that follow belong to {@code newPosition}. */
+    /** Assigns the following changes to the command at {@code newPosition}. */
     void moveTo(long newPosition) {
         Invariant.check(
                 newPosition > position,
@@ -55,7 +57,7 @@ final class Changes {
         return pending(family).get(key, () -> store.get(family, key));
     }
 
-    /** The incarnation of a column family; null unless the window may have its newest values. */
+    /** The incarnation of a column family whose writes are deferred; null for any other. */
     private @Nullable Long deferringIncarnation(String family) {
         return history.defersWrites() ? clientFamilies.find(family) : null;
     }
@@ -97,13 +99,13 @@ final class Changes {
                         visitor);
     }
 
-    /** Sets or removes a key of clients or of a table. */
+    /** Sets or removes a key in a client column family or in a table. */
     void write(String family, Bytes key, Optional<Bytes> value) {
         writeUnread(family, key, value);
         pending(family).values().put(key, value);
     }
 
-    /** The same for a key that no further command of the batch reads. */
+    /** As {@link #write}, for a key that no later command of the batch reads. */
     void writeUnread(String family, Bytes key, Optional<Bytes> value) {
         add(
                 value.isPresent()
@@ -122,7 +124,7 @@ final class Changes {
         add(new KvOperation.Put(Layout.FAMILY, key, record));
     }
 
-    /** Removes a record of the hidden column family that nobody reads again. */
+    /** Removes a record of the hidden column family that is never read again. */
     void delete(Bytes key) {
         add(new KvOperation.Delete(Layout.FAMILY, key));
     }
@@ -157,7 +159,7 @@ final class Changes {
         }
     }
 
-    /** Counts memory for changes that the end of the batch adds. */
+    /** Accounts for the memory of changes that are only added when the batch ends. */
     void reserve(long bytes) {
         Invariant.check(bytes >= 0, "a batch reserves %d bytes", bytes);
         heldBytes += bytes;
@@ -168,7 +170,7 @@ final class Changes {
         return position;
     }
 
-    /** The approximate memory of the changes. */
+    /** The approximate heap size of the changes. */
     long heldBytes() {
         return heldBytes;
     }

@@ -3,11 +3,11 @@ package io.quorate.kv.state;
 import io.quorate.kv.program.Keyspace;
 
 /**
- * How far a state has got with expiry. Times are milliseconds since 1970, or {@link
+ * The group's time and the next deadlines of a state. Times are milliseconds since 1970, or {@link
  * Keyspace#NEVER}.
  *
  * @param timeMillis the group's time
- * @param next no stored key expires earlier
- * @param nextPlain no stored key of a column family of clients expires earlier
+ * @param next a lower bound for the deadlines of all stored keys
+ * @param nextPlain the same for the keys of client column families only
  */
 public record Deadlines(long timeMillis, long next, long nextPlain) {}

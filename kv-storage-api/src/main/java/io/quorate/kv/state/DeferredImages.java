@@ -11,15 +11,18 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Derives the before-images of the deferred writes, in the order of their places. */
+/**
+ * Derives the before-images of deferred writes, in the order of their keys in the hidden column
+ * family.
+ */
 final class DeferredImages {
 
     private final StateView state;
 
-    /** The column families that are left, by incarnation. */
+    /** The column families that are not processed yet, by incarnation. */
     private final TreeMap<Long, String> families = new TreeMap<>();
 
-    /** The images of the current key that are left. */
+    /** The images of the current key that are not emitted yet. */
     private final ArrayDeque<KvEntry> ready = new ArrayDeque<>();
 
     private @Nullable WindowKeys keys;
@@ -30,10 +33,12 @@ final class DeferredImages {
                 .forEach((name, incarnation) -> families.put(incarnation, name));
     }
 
-    /** Passes on the images below a place, or all that are left. */
-    void passBelow(Optional<Bytes> place, KvContents.Visitor target) throws IOException {
+    /**
+     * Emits the images whose keys are below {@code limit}, or all remaining ones if it is absent.
+     */
+    void emitBelow(Optional<Bytes> limit, KvContents.Visitor target) throws IOException {
         while (hasNext()
-                && (place.isEmpty() || ready.getFirst().key().compareTo(place.get()) < 0)) {
+                && (limit.isEmpty() || ready.getFirst().key().compareTo(limit.get()) < 0)) {
             KvEntry image = ready.removeFirst();
             target.entry(image.key(), image.value());
         }

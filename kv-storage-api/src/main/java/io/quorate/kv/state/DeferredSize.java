@@ -9,11 +9,11 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * What the deferred writes add to the size of the stored keys. That takes a read of each key, so
- * many keys are sampled.
+ * How much the deferred writes add to the size of the stored keys. Computing this reads each key,
+ * so it uses a sample if there are many.
  *
- * @param newest the version of the last write that it counts
- * @param oldest the oldest readable version then
+ * @param newest the version of the newest write that is counted
+ * @param oldest the oldest readable version when it was computed
  */
 record DeferredSize(long newest, long oldest, StoreSize size) {
 
@@ -22,7 +22,7 @@ record DeferredSize(long newest, long oldest, StoreSize size) {
     private static final int COUNTED_MAX = 10_000;
     private static final int SAMPLES = 1_000;
 
-    /** The size in a state: this one, unless the state has changed. */
+    /** The size for a state. Returns this cached result if the state has not changed. */
     DeferredSize in(StateView state) {
         PackedMeta meta = state.meta();
         if (!meta.hasDeferred()) {
@@ -66,7 +66,7 @@ record DeferredSize(long newest, long oldest, StoreSize size) {
                 sum.bytes() * firstWrites.length / samples);
     }
 
-    /** What the writes of one key in one segment add. */
+    /** How much the writes of one key in one segment add to the size. */
     private static StoreSize growth(Write first, FamilyReader reader) {
         PackedMeta meta = reader.state().meta();
         Bytes key = first.key();

@@ -13,10 +13,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The changes of one command, which can still be discarded. Its reads see them. */
+/**
+ * The tentative changes of one program call or time tick, which can still be discarded. Reads
+ * through the draft see them.
+ */
 final class Draft {
 
-    /** Makes many tiny changes count as well. */
+    /** Counted for each changed key, so that many tiny changes also reach the limit. */
     private static final int OVERHEAD_BYTES = 32;
 
     private final StateReader below;
@@ -34,7 +37,7 @@ final class Draft {
         return new Draft(below, true);
     }
 
-    /** A draft that refuses changes. */
+    /** A read-only draft, for a query. */
     static Draft ofQuery(StateView state) {
         return new Draft(state, false);
     }
@@ -81,10 +84,10 @@ final class Draft {
     }
 
     /**
-     * Throws again if the store has failed. That is local, so no program may turn it into an
-     * outcome.
+     * Rethrows a failure of the store, even if the program has caught it. Such a failure is local
+     * to this replica, so it must not become the outcome of the call.
      */
-    void requireSoundStore() {
+    void rethrowStoreFailure() {
         if (storeFailure != null) {
             throw storeFailure;
         }
@@ -118,13 +121,13 @@ final class Draft {
         families.put(table, new Overlay(true));
     }
 
-    /** The size of the changes, with the before-images that they leave. */
+    /** The size of the changes, including the before-images that they cause. */
     long changedBytes() {
         return changedBytes;
     }
 
-    /** Checks that a program may make a further change. */
-    void requireRoom() {
+    /** Throws unless the draft is writable and within the size limit. */
+    void requireCapacity() {
         if (!writable) {
             throw new KvException(
                     new KvError.Invalid("the program writes, so it cannot run as a query"));

@@ -7,8 +7,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The column families of clients, each with its incarnation: the version that created it. Changed
- * by the applying thread, so other threads may find it ahead of the store.
+ * The client column families, each with its incarnation: the version that created it. The applying
+ * thread changes this before it writes to the store, so other threads may see it ahead of the
+ * store.
  */
 final class Families {
 
@@ -46,7 +47,7 @@ final class Families {
         return incarnations.keySet();
     }
 
-    /** The incarnation of a column family; null if it does not exist. Any thread. */
+    /** The incarnation of a column family; null if it does not exist. Any thread may call this. */
     @Nullable Long find(String name) {
         return incarnations.get(name);
     }
@@ -61,7 +62,7 @@ final class Families {
         return incarnation;
     }
 
-    /** The name of an incarnation; null if it was dropped. */
+    /** The name of the column family with this incarnation; null if it was dropped. */
     @Nullable String name(long incarnation) {
         return names.get(incarnation);
     }

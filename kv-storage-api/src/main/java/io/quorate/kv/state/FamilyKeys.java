@@ -10,10 +10,11 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * A column family of clients as a program sees it.
+ * A client column family as a program sees it.
  *
- * <p>Invariant: a key is hidden only by deleting it, so plain reads, old versions and watches agree
- * with programs. A call deletes the expired keys that it meets; a query shows them.
+ * <p>Invariant: an expired key disappears only when it is deleted, so plain reads, old versions and
+ * watches agree with programs. A call deletes the expired keys that it encounters; a query still
+ * returns them.
  */
 record FamilyKeys(String family, StoredTable deadlines, RunClock clock, KvLimits limits)
         implements Keyspace {
@@ -31,10 +32,10 @@ record FamilyKeys(String family, StoredTable deadlines, RunClock clock, KvLimits
         long deadline = deadlines.deadline(key);
         if (draft().isWritable() && clock.hasPassed(deadline)) {
             remove(key);
-            clock.expired().add(new WriteSet.Place(family, copy(key)));
+            clock.expired().add(new WriteSet.QualifiedKey(family, copy(key)));
             return Optional.empty();
         }
-        clock.shownPlain(deadline);
+        clock.readPlain(deadline);
         return Optional.of(new Item(key, value, deadline));
     }
 
@@ -45,7 +46,7 @@ record FamilyKeys(String family, StoredTable deadlines, RunClock clock, KvLimits
             remove(key);
             return;
         }
-        draft().requireRoom();
+        draft().requireCapacity();
         draft().put(family, copy(key), value);
         if (deadlineMillis == NEVER) {
             deadlines.delete(key);
@@ -61,12 +62,15 @@ record FamilyKeys(String family, StoredTable deadlines, RunClock clock, KvLimits
     }
 
     private void remove(Bytes key) {
-        draft().requireRoom();
+        draft().requireCapacity();
         draft().delete(family, copy(key));
         deadlines.delete(key);
     }
 
-    /** The history keeps the key in memory, and must not keep a larger array that it is part of. */
+    /**
+     * Copies a key. The history keeps it in memory, and a slice would retain its larger backing
+     * array.
+     */
     private static Bytes copy(Bytes key) {
         return Bytes.wrap(key.toByteArray());
     }

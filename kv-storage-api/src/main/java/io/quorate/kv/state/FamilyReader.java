@@ -10,8 +10,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Reads a column family of clients at a version. The value of a key is, in this order: its newest
- * deferred write up to the version, its first before-image above the version, or the stored one.
+ * Reads a client column family at a version. The value of a key is the first of these that exists:
+ * its newest deferred write up to the version, its first before-image above the version, or the
+ * stored value.
  *
  * @param incarnation the version that created the column family
  */
@@ -33,7 +34,9 @@ record FamilyReader(StateView state, String family, long incarnation, long versi
         return beforeImage(key).map(Layout::valueOf).orElseGet(stored);
     }
 
-    /** The first one above the version, whether it is in a pack or an entry of its own. */
+    /**
+     * The key's first before-image above the version, whether it is in a pack or a separate entry.
+     */
     private Optional<Bytes> beforeImage(Bytes key) {
         Write newest = state.window().newest(incarnation, key);
         if (newest == null || newest.version() <= version || !StateRecords.exist(state.store())) {
@@ -73,7 +76,10 @@ record FamilyReader(StateView state, String family, long incarnation, long versi
         }
     }
 
-    /** Turns the stored entries of a range into those at the version. */
+    /**
+     * A visitor that receives the stored entries of a range, and emits the entries as of the
+     * version.
+     */
     WindowMerge merge(KeyRange range, boolean reverse, Changes.Visitor visitor) {
         long above = Math.min(version, state.meta().storedThrough());
         return new WindowMerge(

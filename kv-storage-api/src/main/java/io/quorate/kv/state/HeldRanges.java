@@ -12,7 +12,10 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 
-/** Reads ranges at a version from a state that still has the history above it. */
+/**
+ * A {@link HeldVersion} that reads from a pinned state of the store, which keeps the history above
+ * the version.
+ */
 final class HeldRanges implements HeldVersion {
 
     private final HeldState state;
@@ -21,7 +24,8 @@ final class HeldRanges implements HeldVersion {
     private final Function<KvView, StateView> opener;
 
     /**
-     * Soft, since each long scan keeps one, and the held state has the history to load it again.
+     * The window of the pinned state. The reference is soft, since every long scan holds a window,
+     * and it can be reloaded from the pinned state.
      */
     private volatile SoftReference<Window> window = new SoftReference<>(null);
 
@@ -55,7 +59,7 @@ final class HeldRanges implements HeldVersion {
         try {
             readers.execute(state::close);
         } catch (RejectedExecutionException e) {
-            // The node ends, and closes its store with all held states.
+            // The node is stopping, so no reader thread is left to close the state.
             state.close();
         }
     }

@@ -7,7 +7,9 @@ import io.quorate.kv.KvView;
 import java.util.List;
 import java.util.Optional;
 
-/** Moves over the stored versions above a given one, whether they are in packs or not. */
+/**
+ * Iterates over the stored history above a given version, whether the versions are packed or not.
+ */
 final class HistoryCursor {
 
     private static final Bytes END = Layout.history(Long.MAX_VALUE);
@@ -21,7 +23,10 @@ final class HistoryCursor {
     private int at;
     private boolean packed;
 
-    /** Stands before the first version above {@code after}. None of those may count as deleted. */
+    /**
+     * Positions the cursor before the first version above {@code after}, which must not be below
+     * {@link PackedMeta#deletedThrough}.
+     */
     HistoryCursor(KvView view, long after) {
         Bytes first = Layout.history(after + 1);
         this.after = after;
@@ -62,17 +67,17 @@ final class HistoryCursor {
         return HistoryRecord.decode(versions.get(at).record());
     }
 
-    /** The version as its pack has it; empty if it has entries of its own. */
+    /** The current version as it is stored in its pack; empty if it is not packed. */
     Optional<HistoryPack.Version> packed() {
         return packed ? Optional.of(versions.get(at)) : Optional.empty();
     }
 
-    /** The images in its pack; none if it has entries of its own. */
+    /** The images of the current version in its pack; empty if it is not packed. */
     List<Bytes> images() {
         return versions.get(at).images();
     }
 
-    /** How its writes are stored, in a state with this metadata. */
+    /** How the writes of the current version are stored, in a state with this metadata. */
     Write.Kind kind(PackedMeta meta) {
         if (!packed) {
             return Write.Kind.UNPACKED;
@@ -80,7 +85,7 @@ final class HistoryCursor {
         return meta.isDeferred(version()) ? Write.Kind.DEFERRED : Write.Kind.PACKED;
     }
 
-    /** The last version that is stored together with this one. */
+    /** The last version in the current entry of the store. */
     long lastInEntry() {
         return versions.get(versions.size() - 1).number();
     }

@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.function.BiConsumer;
 
 /**
- * The history records of successive versions with their images, as one entry of the store. It is
+ * The history records and images of consecutive versions, encoded as one entry of the store. It is
  * stored under the history key of its last version.
  *
  * <p>Format: the byte FF, with which no single history record begins. Then for each version its
  * number, its history record, the number of its keys, and an image for each key. Records and images
- * follow their lengths.
+ * are length-prefixed.
  */
 final class HistoryPack {
 
@@ -24,7 +24,7 @@ final class HistoryPack {
      *
      * @param record its encoded {@link HistoryRecord}
      * @param images one for each key of the record: the new value of a deferred write, or else the
-     *     before-image, which has no bytes if the key has kept its value
+     *     before-image, which is empty if the write did not change the value
      */
     record Version(long number, Bytes record, List<Bytes> images) {
 
@@ -36,7 +36,7 @@ final class HistoryPack {
             return size;
         }
 
-        /** Passes on each before-image, under the key that it has as an entry of its own. */
+        /** Visits each before-image, with the key that it would have as a separate entry. */
         void forEachImage(BiConsumer<Bytes, Bytes> visitor) {
             HistoryRecord.decode(record).forEachImage(number, images, visitor);
         }

@@ -17,13 +17,13 @@ import java.util.function.BiConsumer;
  * The keys and ranges that one version wrote.
  *
  * @param keys the keys that it wrote
- * @param ranges ranges that count as written in addition
- * @param imageBytes the size of the before-images; in an upgraded state, a put counts with the
- *     image of its new value
+ * @param ranges additional ranges that count as written, for conflict checks
+ * @param imageBytes the size of the before-images; in an upgraded state, a put counts the image of
+ *     its new value instead
  */
 record HistoryRecord(List<WrittenKey> keys, List<KeyRange> ranges, long imageBytes) {
 
-    /** The approximate memory of a written key or range without its bytes. */
+    /** The approximate heap size of a written key or range, excluding its bytes. */
     private static final int OVERHEAD_BYTES = 128;
 
     /**
@@ -38,7 +38,7 @@ record HistoryRecord(List<WrittenKey> keys, List<KeyRange> ranges, long imageByt
         ranges = List.copyOf(ranges);
     }
 
-    /** How much of the window it takes. */
+    /** The bytes that this record counts towards {@link KeptWindow#bytesMax}. */
     long weight() {
         long weight = imageBytes;
         for (WrittenKey written : keys) {
@@ -52,9 +52,9 @@ record HistoryRecord(List<WrittenKey> keys, List<KeyRange> ranges, long imageByt
     }
 
     /**
-     * Passes on each before-image under its key in the hidden column family.
+     * Visits each before-image, with its key in the hidden column family.
      *
-     * @param images one for each key; without bytes if the key has kept its value
+     * @param images one for each key; empty if the write did not change the value
      */
     void forEachImage(long version, List<Bytes> images, BiConsumer<Bytes, Bytes> visitor) {
         for (int i = 0; i < images.size(); i++) {
@@ -67,7 +67,7 @@ record HistoryRecord(List<WrittenKey> keys, List<KeyRange> ranges, long imageByt
         }
     }
 
-    /** The stored bytes. The names of column families have one byte for each character. */
+    /** Encodes the record. The names of column families are ASCII. */
     Bytes encode() {
         int size = Long.BYTES + 2 * Integer.BYTES;
         for (WrittenKey written : keys) {
@@ -106,12 +106,15 @@ record HistoryRecord(List<WrittenKey> keys, List<KeyRange> ranges, long imageByt
         out.putShort((short) family.length()).put(family.getBytes(StandardCharsets.US_ASCII));
     }
 
-    /** Writes bytes behind their length. */
+    /** Writes length-prefixed bytes. */
     static void write(ByteBuffer out, Bytes bytes) {
         bytes.copyTo(out.putInt(bytes.size()));
     }
 
-    /** Reads the bytes of {@link #encode} from a store that is trusted. */
+    /**
+     * Decodes the bytes of {@link #encode}. Throws an {@link UncheckedIOException} if they are
+     * damaged.
+     */
     static HistoryRecord decode(Bytes record) {
         ByteBuffer in = record.asByteBuffer();
         try {

@@ -9,16 +9,22 @@ import java.util.List;
  * Writes history records and images to the store, and deletes them again. If the store permits it,
  * the small versions of a batch share a {@link HistoryPack}. Deferred writes are always in packs.
  *
- * <p>Invariant: versions are added and deleted in their order, and a pack has all versions between
- * its first and its last one. Packs depend on batches, so they differ between replicas; {@link
- * UnpackedContents} does not.
+ * <p>Invariant: versions are added and deleted in their order, and a pack contains all versions
+ * between its first and its last one. Packs depend on how commands were batched, so they differ
+ * between replicas; {@link UnpackedContents} hides that difference.
  */
 final class HistoryWriter {
 
-    /** The weight at which a pack is full. A heavier version gets entries of its own. */
+    /**
+     * The weight at which a pack is full. A heavier version is stored as separate entries, unless
+     * it is deferred.
+     */
     private static final long PACK_WEIGHT = 32 << 10;
 
-    /** The weight up to which before-images are packed. It bounds the memory that they take. */
+    /**
+     * The total weight up to which before-images are packed. The window holds packed images in
+     * memory, so this bounds their heap size.
+     */
     private static final long TOTAL_WEIGHT_MAX = 32 << 20;
 
     private record Pack(long first, long last, long weight) {}
@@ -28,7 +34,7 @@ final class HistoryWriter {
     /** The packs in the store, in order. */
     private final ArrayDeque<Pack> packs = new ArrayDeque<>();
 
-    /** The versions of the next pack. */
+    /** The versions of the open pack, which is not written yet. */
     private final List<HistoryPack.Version> open = new ArrayList<>();
 
     private long openWeight;
@@ -65,7 +71,7 @@ final class HistoryWriter {
     }
 
     /**
-     * Stores the newest version, and returns how.
+     * Stores the history of the newest version, and returns in which form.
      *
      * @param isDeferred whether the images are the new values
      */
@@ -107,7 +113,7 @@ final class HistoryWriter {
         return isDeferred ? Write.Kind.DEFERRED : Write.Kind.PACKED;
     }
 
-    /** The weight of a version with the images that are really stored. */
+    /** The weight of a version, counting the images that are actually stored. */
     private static long weight(HistoryRecord record, List<Bytes> images) {
         long weight = record.weight() - record.imageBytes();
         for (Bytes image : images) {

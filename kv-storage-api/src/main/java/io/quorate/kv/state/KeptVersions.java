@@ -1,9 +1,9 @@
 package io.quorate.kv.state;
 
-/** The versions of the window that have a history, the oldest first, with their weights. */
+/** A queue of the readable versions that have a history, the oldest first, with their weights. */
 final class KeptVersions {
 
-    /** A ring of pairs: version, weight. Its length is a power of two. */
+    /** A ring buffer of (version, weight) pairs. Its length is a power of two. */
     private long[] ring = new long[16];
 
     private int head;

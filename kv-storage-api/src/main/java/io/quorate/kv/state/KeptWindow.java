@@ -1,13 +1,13 @@
 package io.quorate.kv.state;
 
 /**
- * How much of the past is kept. It must always be the same on every replica, since conflicts depend
- * on it.
+ * The limits of the history window, within which old versions stay readable. They must be the same
+ * on every replica at all times, since conflict checks depend on them.
  *
  * @param versionsMax how far below the newest version a version may be read
- * @param bytesMax the largest size of all changes above the oldest readable version, with the
- *     values that they wrote or deleted (before {@link VersionedStore#UPGRADE}: that they
- *     replaced); beyond it the oldest readable version moves up
+ * @param bytesMax the maximum size of all changes above the oldest readable version, including the
+ *     values that they wrote or deleted (before the {@link VersionedStore#UPGRADE}: the values that
+ *     they replaced). If it is exceeded, the oldest readable version moves up
  */
 public record KeptWindow(long versionsMax, long bytesMax) {
 

@@ -4,7 +4,10 @@ import io.quorate.api.Bytes;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The keys of a segment in order. Readers of ranges keep it up to date, so writes do not pay. */
+/**
+ * A sorted index of the keys of a segment. Range reads update it lazily, so it costs writes
+ * nothing.
+ */
 final class KeyOrder {
 
     private final Segment segment;

@@ -8,16 +8,19 @@ import java.util.Optional;
 /**
  * The keys of the hidden column family.
  *
- * <p>A before-image is the value that a key had before a version changed it. It is stored under the
- * key, encoded so that the order stays the same (a zero byte becomes {@code 00 FF}, and {@code 00
- * 00} ends the key), followed by the version.
+ * <p>A before-image is the value that a key had before a version changed it. Its key is the
+ * incarnation of the column family, then the client's key in an order-preserving encoding (a zero
+ * byte becomes {@code 00 FF}, and {@code 00 00} ends the key), then the version.
  */
 final class Layout {
 
     /** The hidden column family. */
     static final String FAMILY = ColumnFamilies.HIDDEN_PREFIX + "state";
 
-    /** The smallest key: a reader of all records needs it before the history. */
+    /**
+     * The key of the {@link PackedMeta}. It sorts first, because a scan of all records needs it
+     * before the history.
+     */
     static final Bytes PACKED_META = Bytes.utf8("a");
 
     static final Bytes META = Bytes.utf8("m");
@@ -77,10 +80,7 @@ final class Layout {
         return bytes.asByteBuffer().getLong(at);
     }
 
-    /**
-     * The smallest before-image of a key at or above {@code version}. A zero byte of the key
-     * becomes 00 FF; the key ends with 00 00.
-     */
+    /** The key under which the before-image of a client's key at {@code version} is stored. */
     static Bytes before(long incarnation, Bytes key, long version) {
         int zeros = 0;
         for (int i = 0; i < key.size(); i++) {
@@ -106,7 +106,7 @@ final class Layout {
         }
     }
 
-    /** An image: whether there is a value, and the value. */
+    /** Encodes an optional value as an image: a presence byte, followed by the value. */
     static Bytes image(Optional<Bytes> value) {
         if (value.isEmpty()) {
             return ABSENT;

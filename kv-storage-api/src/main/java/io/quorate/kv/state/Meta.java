@@ -9,11 +9,15 @@ import java.nio.ByteBuffer;
  * @param oldest the oldest version that may be read
  * @param nowMillis the group's time
  * @param hasPrograms whether a program was ever called
- * @param isUpgraded whether a put weighs as much as its own value: see {@link VersionHistory}
+ * @param isUpgraded whether the {@link VersionedStore#UPGRADE} was applied; see {@link
+ *     VersionHistory}
  */
 record Meta(long oldest, long nowMillis, boolean hasPrograms, boolean isUpgraded) {
 
-    /** The first byte. Older builds refuse further bits in it, in stores, snapshots and backups. */
+    /**
+     * The base value of the first byte, to which the flags below are added. A build refuses stores,
+     * snapshots and backups with a flag that it does not know.
+     */
     private static final int FORMAT = 1;
 
     private static final int PROGRAMS = 2;

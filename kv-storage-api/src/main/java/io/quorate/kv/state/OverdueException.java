@@ -1,22 +1,23 @@
 package io.quorate.kv.state;
 
 /**
- * A read has met a key that is expired by its node's clock, but not yet by a decision of the group.
- * The node must not hide the key on its own, since another node could still show it. So it waits
- * for the leader's tick, and reads again.
+ * A read has encountered a key that has expired by this node's clock, but that the group has not
+ * expired yet. The node must not hide the key on its own, since another node could still return it.
+ * So it waits for the leader's time tick, and reads again.
  */
 public final class OverdueException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    /** Stands for a kind of key that the read has not met. */
+    /** Means that the read encountered no overdue key of that kind. */
     static final long NONE = -1;
 
     private final long inTable;
     private final long plain;
 
     /**
-     * Takes the latest overdue deadlines that the read has met, in tables and in column families.
+     * Takes the latest overdue deadlines that the read encountered, in tables and in client column
+     * families.
      */
     OverdueException(long inTable, long plain) {
         super("a key is overdue", null, false, false);
@@ -25,8 +26,8 @@ public final class OverdueException extends RuntimeException {
     }
 
     /**
-     * Whether the keys are gone in a state. A table hides them by the time; a column family shows
-     * them until they are deleted.
+     * Whether the overdue keys are gone in a state. A table hides a key once the group's time
+     * reaches its deadline; a client column family keeps it until it is deleted.
      */
     public boolean isSettledBy(Deadlines state) {
         return (state.timeMillis() >= inTable || state.next() > inTable)

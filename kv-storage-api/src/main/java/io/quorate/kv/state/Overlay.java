@@ -10,14 +10,17 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Changes of one column family that are not stored yet, and that reads see above the stored keys.
+ * The changes to one column family that are not stored yet. Reads see them on top of the stored
+ * keys.
  */
 final class Overlay {
 
     /** Whether the column family is new, so that stored data under its name is not part of it. */
     private final boolean fresh;
 
-    /** By key; empty for a removed key. Ordered from the first question about a range on. */
+    /**
+     * The new values by key; empty for a removed key. Becomes a sorted map at the first range read.
+     */
     private Map<Bytes, Optional<Bytes>> values = new LinkedHashMap<>();
 
     Overlay(boolean fresh) {
@@ -28,7 +31,9 @@ final class Overlay {
         return fresh;
     }
 
-    /** The changes, in an order that depends on the calls of this object alone. */
+    /**
+     * The changes. Their order depends only on the calls to this object, so it is deterministic.
+     */
     Map<Bytes, Optional<Bytes>> values() {
         return values;
     }
@@ -59,7 +64,7 @@ final class Overlay {
         merge.visitChangesBefore(range.end());
     }
 
-    /** Receives stored entries, and passes them on together with the changes, in order. */
+    /** Merges the stored entries that it receives with the changes, and emits them in key order. */
     private static final class Merge implements Changes.Visitor {
         private final TreeMap<Bytes, Optional<Bytes>> changes;
         private final Changes.Visitor visitor;

@@ -9,11 +9,12 @@ import io.quorate.api.Bytes;
  * @param deletedThrough versions up to this one count as deleted, even if a pack still contains
  *     them
  * @param newestPacked the newest version that was put into a pack; 0 if none was
- * @param firstDeferred the writes from this version on are deferred; 0 if none is
+ * @param firstDeferred the first version whose writes are deferred, as are all later ones; 0 if
+ *     there is none
  */
 record PackedMeta(Meta common, long deletedThrough, long newestPacked, long firstDeferred) {
 
-    /** Stands in the place of the {@link Meta}, so that builds without packs refuse the store. */
+    /** Is stored instead of the {@link Meta}, so that builds without packs refuse the store. */
     static final Bytes FORMAT = Bytes.wrap(new byte[] {2});
 
     /** The metadata of a state without packs. */
@@ -29,7 +30,10 @@ record PackedMeta(Meta common, long deletedThrough, long newestPacked, long firs
         return hasDeferred() && version >= firstDeferred;
     }
 
-    /** The column families of clients have all writes up to this version, and none above it. */
+    /**
+     * The version up to which the client column families contain all writes. They contain none
+     * above it.
+     */
     long storedThrough() {
         return hasDeferred() ? Math.max(firstDeferred - 1, common.oldest()) : Long.MAX_VALUE;
     }

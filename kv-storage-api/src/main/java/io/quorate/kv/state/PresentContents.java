@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The contents of a store as if its deferred writes had been stored at once: the column families
- * have the present values, and each write that changed a value has its before-image.
+ * have the current values, and each write that changed a value has its before-image.
  *
- * @param unpacked has no images of deferred writes
+ * @param unpacked the stored contents without packs; lacks the images of deferred writes
  * @param held the same state, for reads by key
  */
 record PresentContents(KvContents unpacked, HeldState held) implements KvContents {
@@ -52,10 +52,10 @@ record PresentContents(KvContents unpacked, HeldState held) implements KvContent
         private final StateView state;
         private final Visitor target;
 
-        /** Null unless the current column family is one of clients. */
+        /** Null unless the current column family belongs to clients. */
         private @Nullable WindowMerge values;
 
-        /** Null unless it is that of the history. */
+        /** Null unless the current column family is {@link Layout#FAMILY}. */
         private @Nullable DeferredImages images;
 
         Merger(StateView state, Visitor target) {
@@ -81,7 +81,7 @@ record PresentContents(KvContents unpacked, HeldState held) implements KvContent
                 return;
             }
             if (images != null) {
-                images.passBelow(Optional.of(key), target);
+                images.emitBelow(Optional.of(key), target);
             }
             target.entry(key, value);
         }
@@ -100,7 +100,7 @@ record PresentContents(KvContents unpacked, HeldState held) implements KvContent
                 values.finish();
             }
             if (images != null) {
-                images.passBelow(Optional.empty(), target);
+                images.emitBelow(Optional.empty(), target);
             }
             values = null;
             images = null;

@@ -26,7 +26,9 @@ record ProgramRun(
     private static final System.Logger LOG = System.getLogger(ProgramRun.class.getName());
     private static final Pattern TABLE = Pattern.compile("[a-z0-9-]{1,24}");
 
-    /** Runs the program. Throws if the store has failed, or a query has met an overdue key. */
+    /**
+     * Runs the program. Throws if the store has failed, or a query has encountered an overdue key.
+     */
     KvOutcome outcome(List<Bytes> arguments) {
         KvOutcome outcome;
         try {
@@ -35,7 +37,8 @@ record ProgramRun(
             outcome = new KvOutcome.Rejected(e.error());
         } catch (Exception e) {
             LOG.log(System.Logger.Level.WARNING, "program '" + program.name() + "' failed", e);
-            // Sessions store the text, and the message of an exception can differ between JVMs.
+            // Sessions store this text, so it omits the exception's message, which can differ
+            // between JVMs.
             outcome =
                     new KvOutcome.Rejected(
                             new KvError.Invalid(
@@ -45,7 +48,7 @@ record ProgramRun(
                                             + e.getClass().getName()
                                             + " and changed nothing; the node's log has details"));
         }
-        draft.requireSoundStore();
+        draft.rethrowStoreFailure();
         clock.requireNoneOverdue();
         return outcome;
     }
@@ -56,7 +59,7 @@ record ProgramRun(
                     new KvError.TooLarge("a program's reply", reply.size(), REPLY_BYTES_MAX));
         }
         if (draft.isWritable()) {
-            draft.requireRoom();
+            draft.requireCapacity();
         }
         return reply;
     }

@@ -26,9 +26,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The programs and deadlines of a {@link VersionedStore}. Any thread may call the public methods.
  *
- * <p>Some take {@code nodeMillis}, the node's estimate of the group's time. They throw an {@link
- * OverdueException} if a key that they concern has expired by that time, and is not gone yet. With
- * 0 they never do.
+ * <p>Some methods take {@code nodeMillis}, the node's estimate of the group's time. They throw an
+ * {@link OverdueException} if a key that they read has expired by that time, and is not deleted
+ * yet. Pass 0 to disable that check.
  */
 public final class ProgramState {
 
@@ -71,7 +71,8 @@ public final class ProgramState {
     }
 
     /**
-     * The program of a decided call that this node lacks. The node applies nothing from there on.
+     * The program that a committed command calls and that this node lacks, if any. The node cannot
+     * apply that command or any later one.
      */
     public Optional<ProgramId> awaited() {
         return Optional.ofNullable(awaited);
@@ -82,7 +83,10 @@ public final class ProgramState {
         return deadlines;
     }
 
-    /** Called when changes are stored, and so visible to queries. */
+    /**
+     * Publishes the deadlines to other threads. Called once changes are stored, and so visible to
+     * queries.
+     */
     void publish(long groupMillis) {
         deadlines =
                 new Deadlines(
@@ -92,8 +96,8 @@ public final class ProgramState {
     }
 
     /**
-     * Checks that a decided command can be applied here. Skipping it would make this replica
-     * differ.
+     * Checks that this node has the program that a committed command calls. Skipping the command
+     * would make this replica diverge.
      */
     void requireAvailable(PositionedCommand command) {
         if (command.command().action() instanceof KvCommand.Run run
@@ -127,18 +131,18 @@ public final class ProgramState {
                         .outcome(run.arguments());
         transactions.write(
                 version,
-                outcome instanceof KvOutcome.Replied ? draft : expiryAlone(clock, changes),
+                outcome instanceof KvOutcome.Replied ? draft : onlyExpiry(clock, changes),
                 changes);
         return outcome;
     }
 
     /**
-     * The changes of a call that has failed. Its error may say that a key is gone, so that must
-     * stay true.
+     * The changes that remain of a failed call: only the deletions of the expired keys that it
+     * encountered. Its error may reveal that such a key is gone, so the key must stay gone.
      */
-    private Draft expiryAlone(RunClock clock, Changes changes) {
+    private Draft onlyExpiry(RunClock clock, Changes changes) {
         Draft draft = transactions.draft(changes);
-        for (WriteSet.Place place : clock.expired()) {
+        for (WriteSet.QualifiedKey place : clock.expired()) {
             draft.delete(place.columnFamily(), place.key());
             deadlinesOf(draft, place.columnFamily()).orElseThrow().delete(place.key());
         }
@@ -146,8 +150,8 @@ public final class ProgramState {
     }
 
     /**
-     * Java specifies the algorithm of {@link Random}. Its first numbers are alike for neighbouring
-     * seeds, so the seed is mixed.
+     * The random numbers of a call. Java specifies the algorithm of {@link Random}, so all replicas
+     * get the same ones. Consecutive seeds give similar first numbers, so the seed is mixed.
      */
     private static Random random(long version) {
         long spread = version * 0x9E3779B97F4A7C15L;
@@ -170,7 +174,8 @@ public final class ProgramState {
     }
 
     /**
-     * Runs a program that only reads, in the version of its last call if this node has that.
+     * Runs a program as a read-only query. Uses the version of the program's last call if this node
+     * has it, and otherwise the newest later one.
      *
      * @throws KvException if the program fails
      * @throws ProgramMissingException if this node has no version that can read its data
@@ -215,14 +220,14 @@ public final class ProgramState {
                                                         : last.program())));
     }
 
-    /** Checks the keys of all column families of clients. */
+    /** Throws an {@link OverdueException} if any client column family may have an overdue key. */
     public void requireNoneOverdue(long nodeMillis) {
         if (deadlines.nextPlain() <= nodeMillis) {
             throw new OverdueException(OverdueException.NONE, nodeMillis);
         }
     }
 
-    /** Checks the keys of one column family. */
+    /** Throws an {@link OverdueException} if the column family may have an overdue key. */
     public void requireNoneOverdue(String columnFamily, long nodeMillis) {
         if (dueDeadline(columnFamily, table -> table.summary().nextDeadline(), nodeMillis)
                 .isPresent()) {
@@ -230,7 +235,7 @@ public final class ProgramState {
         }
     }
 
-    /** Checks one key of clients. */
+    /** Throws an {@link OverdueException} if the key is overdue. */
     public void requireNotOverdue(String columnFamily, Bytes key, long nodeMillis) {
         Optional<Long> due = dueDeadline(columnFamily, table -> table.deadline(key), nodeMillis);
         if (due.isPresent()) {

@@ -11,8 +11,8 @@ import java.util.List;
  * What the state records about the last call of a program.
  *
  * @param program the version that ran; no older one runs again
- * @param members those that had told that they have it, so that a later leader need not hear it
- *     from a member that is down
+ * @param members the members that had announced the program, so that a later leader need not wait
+ *     for the announcement of a member that is down
  */
 public record ProgramUse(ProgramId program, List<NodeId> members) {
 

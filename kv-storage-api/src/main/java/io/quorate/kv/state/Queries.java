@@ -9,10 +9,16 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
 
-/** Gives queries on any thread a view of the store together with the window that fits it. */
+/**
+ * Runs queries from any thread, each on a view of the store and a {@link Window} that matches the
+ * view.
+ */
 final class Queries {
 
-    /** The positions of the views that the shared window fits. Replaced around each restore. */
+    /**
+     * The store positions for which the shared window is valid. Each phase of a restore installs a
+     * new instance, so a query can detect a concurrent restore by identity.
+     */
     private static final class Validity {
         private final LongPredicate positions;
 
@@ -32,18 +38,18 @@ final class Queries {
         this.families = families;
     }
 
-    /** The store may switch to another state at any moment. */
+    /** Called before a restore: the store may switch to another state at any moment. */
     void restoreBegins() {
         long present = store.appliedPosition();
         validity = new Validity(position -> position == present);
     }
 
-    /** The store has another state, and the window is about to be replaced. */
+    /** Called when the store has the restored state, and the window does not yet. */
     void restored() {
         validity = new Validity(position -> false);
     }
 
-    /** Store and window belong together again. */
+    /** Called when the store and the window match again. */
     void restoreEnded() {
         validity = new Validity(position -> true);
     }
@@ -63,7 +69,10 @@ final class Queries {
         return fits ? new StateView(view, meta, shared) : StateView.load(view);
     }
 
-    /** The present value of a key. Needs no view, unless the key or its state is being changed. */
+    /**
+     * The current value of a key. Opens a view only if a write of the key or a restore is in
+     * progress.
+     */
     Optional<Bytes> get(String family, Bytes key) {
         Validity before = validity;
         Long incarnation = families.find(family);

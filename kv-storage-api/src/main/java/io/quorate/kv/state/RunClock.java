@@ -3,12 +3,15 @@ package io.quorate.kv.state;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The time during one run of a program, and the expired or overdue keys that the run has met. */
+/**
+ * The time during one run of a program, and the expired or overdue keys that the run has
+ * encountered.
+ */
 final class RunClock {
 
     private final long groupMillis;
     private final long nodeMillis;
-    private final List<WriteSet.Place> expired = new ArrayList<>();
+    private final List<WriteSet.QualifiedKey> expired = new ArrayList<>();
     private long overdueInTable = OverdueException.NONE;
     private long overduePlain = OverdueException.NONE;
 
@@ -26,27 +29,27 @@ final class RunClock {
         return Math.max(groupMillis, nodeMillis);
     }
 
-    /** Whether the group has decided that a deadline is over. */
+    /** Whether the group's time has reached a deadline. */
     boolean hasPassed(long deadline) {
         return deadline <= groupMillis;
     }
 
-    /** Notes that a key of a table is shown. */
-    void shownInTable(long deadline) {
+    /** Records that the program has read a table key with this deadline. */
+    void readInTable(long deadline) {
         if (deadline <= nodeMillis) {
             overdueInTable = Math.max(overdueInTable, deadline);
         }
     }
 
-    /** Notes that a key of a column family is shown. */
-    void shownPlain(long deadline) {
+    /** Records that the program has read a key of a client column family with this deadline. */
+    void readPlain(long deadline) {
         if (deadline <= nodeMillis) {
             overduePlain = Math.max(overduePlain, deadline);
         }
     }
 
-    /** The keys of column families that a call has found expired. */
-    List<WriteSet.Place> expired() {
+    /** The keys of client column families that a call has found expired, and has deleted. */
+    List<WriteSet.QualifiedKey> expired() {
         return expired;
     }
 

@@ -6,8 +6,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 
 /**
- * Successive writes in a few arrays, with a hash table of their keys. As objects, the writes would
- * live just long enough for the garbage collector to copy each several times.
+ * Consecutive writes of the {@link Window}, stored in a few large arrays with a hash index of their
+ * keys. Separate objects would live just long enough for the garbage collector to copy each of them
+ * several times.
  *
  * <p>One thread appends, and any thread reads without a lock: a write never changes, and is
  * published last, through {@link #slots} and {@link #size}.
@@ -20,13 +21,18 @@ final class Segment {
     private static final int WRITES_MAX = 1 << 14;
     private static final int BYTES_MIN = 256;
 
-    /** With its header, the array fills whole regions of the heap. */
+    /** Slightly below 4 MiB, so that the array with its header fills complete heap regions. */
     private static final int BYTES_MAX = (4 << 20) - 64;
 
-    /** The part of a slot that holds the index of a write, plus 1. The rest is from its hash. */
+    /**
+     * The bits of a hash slot that hold the index of a write plus 1. The other bits come from the
+     * key's hash.
+     */
     private static final int INDEX_MASK = (1 << 15) - 1;
 
-    /** Unknown to clients, so that they cannot choose keys that collide. Changes no result. */
+    /**
+     * A random hash seed, so that clients cannot choose keys that collide. It affects no result.
+     */
     private static final long SEED = ThreadLocalRandom.current().nextLong();
 
     private static final long ODD_FACTOR = 0x9E37_79B9_7F4A_7C15L;
@@ -38,12 +44,18 @@ final class Segment {
     /** The previous write of the same key in this segment, or {@link #NONE}. */
     private final int[] previous;
 
-    /** For each write, where its key and its image begin in {@link #data}; then the end. */
+    /**
+     * For each write, the offsets of its key and its image in {@link #data}. The last used element
+     * is the end of the data.
+     */
     private final int[] offsets;
 
     private final byte[] data;
 
-    /** The newest write of each key, by linear probing; 0 is free. At most half are used. */
+    /**
+     * A hash table with linear probing, which maps each key to its newest write; 0 marks a free
+     * slot. At most half of the slots are used.
+     */
     private final AtomicIntegerArray slots;
 
     private final AtomicInteger size = new AtomicInteger();
@@ -59,12 +71,15 @@ final class Segment {
         slots = new AtomicIntegerArray(Integer.highestOneBit(4 * writes - 1));
     }
 
-    /** A small segment, with room for a write of this size. */
+    /** A small segment, with capacity for a write of this size. */
     static Segment first(int bytes) {
         return new Segment(WRITES_MIN, Math.max(bytes, BYTES_MIN));
     }
 
-    /** A segment for more writes like those in this one, with room for a write of this size. */
+    /**
+     * The next segment, sized for writes like those in this one, with capacity for a write of this
+     * size.
+     */
     Segment next(int bytes) {
         int writes = Math.min(WRITES_MAX, Math.max(WRITES_MIN, 4 * size()));
         long average = 1 + ((long) offsets[2 * size()] + bytes) / (size() + 1);
@@ -80,7 +95,7 @@ final class Segment {
         return (int) hash;
     }
 
-    boolean hasRoomFor(int bytes) {
+    boolean hasCapacityFor(int bytes) {
         return size() < versions.length && bytes <= data.length - offsets[2 * size()];
     }
 
@@ -89,7 +104,9 @@ final class Segment {
         int index = size();
         int begin = offsets[2 * index];
         Invariant.check(
-                hasRoomFor(key.size() + image.size()), "a segment with %d writes is full", index);
+                hasCapacityFor(key.size() + image.size()),
+                "a segment with %d writes is full",
+                index);
         Invariant.check(
                 index == 0 || versions[index - 1] <= version,
                 "a write of version %d follows a newer one",
@@ -158,7 +175,10 @@ final class Segment {
         return low;
     }
 
-    /** The index of the first write of each key, in the order of the keys. Not to be changed. */
+    /**
+     * The index of the first write of each key, in the order of the keys. The caller must not
+     * change the array.
+     */
     int[] sortedKeys() {
         return order.current();
     }
@@ -167,7 +187,7 @@ final class Segment {
         return size.get();
     }
 
-    /** The version of the last write. A published segment has one. */
+    /** The version of the last write. A published segment is never empty. */
     long lastVersion() {
         return versions[size() - 1];
     }

@@ -16,47 +16,48 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The sessions of clients, with the outcomes of their commands, so that a command that is sent
- * again gets the same outcome.
+ * The sessions of clients, with the outcomes of their commands, so that a retried command gets the
+ * same outcome.
  *
- * <p>Invariant: they depend on the applied commands alone, and can be rebuilt from the store.
+ * <p>Invariant: the sessions depend on the applied commands alone, and can be rebuilt from the
+ * store.
  */
 final class Sessions {
 
     /** The most sessions at a time. */
     static final int SESSIONS_MAX = 10_000;
 
-    /** The most expired sessions that one command ends. */
+    /** The maximum number of expired sessions that one command removes. */
     private static final int EXPIRED_PER_COMMAND = 4;
 
-    /** The latest time that a clock can show, so that adding a lease cannot overflow. */
+    /** The group's time is capped at this, so that adding a session timeout cannot overflow. */
     private static final long TIME_MILLIS_MAX = 1L << 60;
 
-    /** Larger outcomes, the replies of programs, are kept in the store alone. */
+    /** Larger outcomes, such as long replies of programs, are kept only in the store. */
     private static final int IN_MEMORY_BYTES_MAX = 256;
 
     private static final class Session {
         final long id;
-        final long leaseMillis;
+        final long timeoutMillis;
         long lastMillis;
         long acknowledged;
 
-        /** By sequence number; without bytes if the outcome is in the store alone. */
+        /** The outcomes by sequence number; empty bytes if an outcome is only in the store. */
         final TreeMap<Long, Bytes> outcomes = new TreeMap<>();
 
-        Session(long id, long leaseMillis, long lastMillis) {
+        Session(long id, long timeoutMillis, long lastMillis) {
             this.id = id;
-            this.leaseMillis = leaseMillis;
+            this.timeoutMillis = timeoutMillis;
             this.lastMillis = lastMillis;
         }
 
         Deadline deadline() {
-            return new Deadline(lastMillis + leaseMillis, id);
+            return new Deadline(lastMillis + timeoutMillis, id);
         }
 
         Bytes encode() {
             byte[] bytes = new byte[3 * Long.BYTES];
-            ByteBuffer.wrap(bytes).putLong(leaseMillis).putLong(lastMillis).putLong(acknowledged);
+            ByteBuffer.wrap(bytes).putLong(timeoutMillis).putLong(lastMillis).putLong(acknowledged);
             return Bytes.wrap(bytes);
         }
     }
@@ -142,7 +143,7 @@ final class Sessions {
                 sequence, outcome.size() > IN_MEMORY_BYTES_MAX ? Bytes.EMPTY : outcome);
     }
 
-    /** Moves the group's time on, and ends some of the sessions that have expired. */
+    /** Advances the group's time, and removes some of the expired sessions. */
     void advance(long timeMillis, Changes changes) {
         nowMillis = Math.max(nowMillis, Math.min(timeMillis, TIME_MILLIS_MAX));
         for (int i = 0; i < EXPIRED_PER_COMMAND && !deadlines.isEmpty(); i++) {
@@ -154,12 +155,13 @@ final class Sessions {
         }
     }
 
-    KvOutcome open(long id, long leaseMillis, Changes changes) {
-        if (leaseMillis < KvCommand.LEASE_MILLIS_MIN || leaseMillis > KvCommand.LEASE_MILLIS_MAX) {
+    KvOutcome open(long id, long timeoutMillis, Changes changes) {
+        if (timeoutMillis < KvCommand.LEASE_MILLIS_MIN
+                || timeoutMillis > KvCommand.LEASE_MILLIS_MAX) {
             return new KvOutcome.Rejected(
                     new KvError.Invalid(
                             "a lease of "
-                                    + leaseMillis
+                                    + timeoutMillis
                                     + " ms is not within "
                                     + KvCommand.LEASE_MILLIS_MIN
                                     + " and "
@@ -169,7 +171,7 @@ final class Sessions {
             return new KvOutcome.Rejected(
                     new KvError.TooMany("sessions", sessions.size() + 1, SESSIONS_MAX));
         }
-        Session session = new Session(id, leaseMillis, nowMillis);
+        Session session = new Session(id, timeoutMillis, nowMillis);
         add(session);
         changes.put(Layout.session(id), session.encode());
         return new KvOutcome.Done(id);
@@ -192,8 +194,8 @@ final class Sessions {
     }
 
     /**
-     * Begins a call: forgets the outcomes that it acknowledges, and returns its outcome if the
-     * command must not be done now.
+     * Begins a call: renews its session, and deletes the outcomes that it acknowledges. Returns an
+     * outcome if the command must not be executed: the stored one for a retry, or an error.
      */
     Optional<KvOutcome> begin(SessionCall call, Changes changes) {
         Session session = sessions.get(call.session());
@@ -210,11 +212,11 @@ final class Sessions {
         changes.put(Layout.session(session.id), session.encode());
         Bytes outcome = session.outcomes.get(call.sequence());
         if (outcome != null) {
-            Bytes place = Layout.outcome(session.id, call.sequence());
+            Bytes key = Layout.outcome(session.id, call.sequence());
             return Optional.of(
                     KvOperationCodec.decodeOutcome(
                             outcome.isEmpty()
-                                    ? changes.get(Layout.FAMILY, place).orElseThrow()
+                                    ? changes.get(Layout.FAMILY, key).orElseThrow()
                                     : outcome));
         }
         long above = call.sequence() - session.acknowledged;
@@ -226,7 +228,7 @@ final class Sessions {
                                         session.id, call.sequence(), session.acknowledged)));
     }
 
-    /** Stores the outcome of a call that was done, unless the command ended its own session. */
+    /** Stores the outcome of a call that was executed, unless the command ended its own session. */
     void finish(SessionCall call, KvOutcome outcome, Changes changes) {
         Session session = sessions.get(call.session());
         if (session != null) {

@@ -4,13 +4,13 @@ import io.quorate.api.Bytes;
 import io.quorate.kv.KeyRange;
 import java.util.Optional;
 
-/** The state below a {@link Draft}. A table that does not exist has no keys. */
+/** Reads the state that a {@link Draft} is based on. A table that does not exist has no keys. */
 interface StateReader {
 
     Optional<Bytes> get(String family, Bytes key);
 
     void forEach(KeyRange range, Changes.Visitor visitor);
 
-    /** The version that created a column family of clients, if it exists. */
+    /** The version that created a client column family, if it exists. */
     Optional<Long> incarnation(String family);
 }

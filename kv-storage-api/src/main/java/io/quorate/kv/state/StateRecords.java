@@ -9,7 +9,7 @@ import io.quorate.kv.KvView;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Reads back the records of the hidden column family. */
+/** Reads the records of the hidden column family, whose keys {@link Layout} defines. */
 final class StateRecords {
 
     private StateRecords() {}
@@ -17,7 +17,7 @@ final class StateRecords {
     /** Receives the records under a prefix. */
     interface Visitor {
         /**
-         * A record.
+         * Receives one record.
          *
          * @param key without the prefix
          */
@@ -52,7 +52,7 @@ final class StateRecords {
         if (name.equals(KvStore.DEFAULT_COLUMN_FAMILY)) {
             return Optional.of(0L);
         }
-        return record(view, Layout.family(name)).map(made -> Layout.number(made, 0));
+        return record(view, Layout.family(name)).map(created -> Layout.number(created, 0));
     }
 
     /** The column families that clients see, with the versions that created them. */
@@ -63,7 +63,7 @@ final class StateRecords {
             forEach(
                     view,
                     Layout.FAMILIES,
-                    (name, made) -> families.put(name.toUtf8(), Layout.number(made, 0)));
+                    (name, created) -> families.put(name.toUtf8(), Layout.number(created, 0)));
         }
         return families;
     }

@@ -10,10 +10,10 @@ import java.util.Collections;
 import java.util.Optional;
 
 /**
- * The state of one moment, for queries.
+ * A point-in-time view of the state, for queries.
  *
- * @param meta that of {@code store}
- * @param window has all writes that the history of {@code store} has, and maybe later ones
+ * @param meta the metadata of {@code store}
+ * @param window contains all writes in the history of {@code store}, and possibly later ones
  */
 record StateView(KvView store, PackedMeta meta, Window window) implements StateReader {
 
@@ -25,7 +25,7 @@ record StateView(KvView store, PackedMeta meta, Window window) implements StateR
                 meta.common().oldest());
     }
 
-    /** A view with a window of its own, which is read from the store. */
+    /** A view with a private window, which is loaded from the store. */
     static StateView load(KvView store) {
         return new StateView(store, StateRecords.packedMeta(store), Window.load(store));
     }
@@ -47,7 +47,8 @@ record StateView(KvView store, PackedMeta meta, Window window) implements StateR
     }
 
     /**
-     * A column family with all writes of this view, which may be above the view's position.
+     * A column family with all writes that this view contains, including any above the view's
+     * position.
      *
      * @throws KvException if it does not exist
      */

@@ -9,12 +9,12 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Keys with deadlines in a hidden column family, expired or not. Each key is stored as {@code r
- * key}, with its deadline and its value. The entries {@code d deadline key} order the keys that
- * expire, and {@code m} is the {@link TableSummary}.
+ * A table in a hidden column family, including its expired keys. Each key is stored as {@code r
+ * key}, with its deadline and its value. The entries {@code d deadline key} index the keys that
+ * expire, and {@code m} holds the {@link TableSummary}.
  *
- * <p>A table belongs to a program, or holds the deadlines of one column family of clients. Then its
- * values are the name of that column family.
+ * <p>A table either belongs to a program, or holds the deadlines of one client column family. In
+ * the second case, each value is the name of that column family.
  */
 record StoredTable(Draft draft, String family) {
 
@@ -62,9 +62,9 @@ record StoredTable(Draft draft, String family) {
     }
 
     void put(Bytes key, Bytes value, long deadline) {
-        Bytes place = ROWS.concat(key);
-        Optional<Bytes> old = draft.get(family, place);
-        draft.put(family, place, Layout.number(deadline).concat(value));
+        Bytes storedKey = ROWS.concat(key);
+        Optional<Bytes> old = draft.get(family, storedKey);
+        draft.put(family, storedKey, Layout.number(deadline).concat(value));
         if (old.isEmpty()) {
             index(key, 1, Keyspace.NEVER, deadline);
         } else if (Layout.number(old.get(), 0) != deadline) {
@@ -105,20 +105,21 @@ record StoredTable(Draft draft, String family) {
     void scan(Bytes first, Predicate<Item> visitor) {
         draft.forEach(
                 new KeyRange(family, ROWS.concat(first), Optional.empty()),
-                (place, row) -> visitor.test(item(place.slice(ROWS.size(), place.size()), row)));
+                (storedKey, row) ->
+                        visitor.test(item(storedKey.slice(ROWS.size(), storedKey.size()), row)));
     }
 
     /**
      * Deletes expired keys, the oldest first, until the draft has reached a size. A table of
-     * deadlines deletes the keys of its column family too.
+     * deadlines also deletes the keys in its client column family.
      */
     void expire(long nowMillis, long draftBytesMax) {
-        // Beginning at the next deadline spares the store the entries that were deleted before.
+        // Starting at the next deadline avoids a scan over entries that were deleted earlier.
         Bytes first = byDeadline(summary().nextDeadline(), Bytes.EMPTY);
         draft.forEach(
                 new KeyRange(family, first, DEADLINES_END),
-                (place, nothing) -> {
-                    long deadline = Layout.number(place, DEADLINES.size());
+                (storedKey, nothing) -> {
+                    long deadline = Layout.number(storedKey, DEADLINES.size());
                     if (deadline > nowMillis || draft.changedBytes() >= draftBytesMax) {
                         TableSummary left = summary();
                         draft.put(
@@ -128,7 +129,7 @@ record StoredTable(Draft draft, String family) {
                                         .encode());
                         return false;
                     }
-                    Bytes key = place.slice(first.size(), place.size());
+                    Bytes key = storedKey.slice(first.size(), storedKey.size());
                     if (holdsDeadlines(family)) {
                         draft.delete(get(key).orElseThrow().value().toUtf8(), key);
                     }

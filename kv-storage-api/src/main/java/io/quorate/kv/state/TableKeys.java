@@ -17,13 +17,13 @@ record TableKeys(StoredTable table, RunClock clock) implements ProgramTable {
         if (clock.hasPassed(item.deadlineMillis())) {
             return false;
         }
-        clock.shownInTable(item.deadlineMillis());
+        clock.readInTable(item.deadlineMillis());
         return true;
     }
 
     @Override
     public void put(Bytes key, Bytes value, long deadlineMillis) {
-        table.draft().requireRoom();
+        table.draft().requireCapacity();
         if (clock.hasPassed(deadlineMillis)) {
             table.delete(key);
         } else {
@@ -33,7 +33,7 @@ record TableKeys(StoredTable table, RunClock clock) implements ProgramTable {
 
     @Override
     public void delete(Bytes key) {
-        table.draft().requireRoom();
+        table.draft().requireCapacity();
         table.delete(key);
     }
 
@@ -54,13 +54,13 @@ record TableKeys(StoredTable table, RunClock clock) implements ProgramTable {
 
     private TableSummary summary() {
         TableSummary summary = table.summary();
-        clock.shownInTable(summary.nextDeadline());
+        clock.readInTable(summary.nextDeadline());
         return summary;
     }
 
     @Override
     public void clear() {
-        table.draft().requireRoom();
+        table.draft().requireCapacity();
         table.clear();
     }
 }

@@ -6,11 +6,11 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /**
- * The figures that a table stores about itself.
+ * The counts that a table stores about itself.
  *
  * @param size the number of keys
  * @param withDeadline how many of them have a deadline
- * @param nextDeadline no key expires earlier
+ * @param nextDeadline a lower bound for the deadlines of its keys
  */
 record TableSummary(long size, long withDeadline, long nextDeadline) {
 

@@ -12,11 +12,14 @@ import java.util.function.Predicate;
 /**
  * The tables that exist, with their next deadlines. Changed by the applying thread.
  *
- * <p>Invariant: it can be rebuilt from the store.
+ * <p>Invariant: this can be rebuilt from the store.
  */
 final class Tables {
 
-    /** A tick stops at this size of its changes, so that other commands hardly wait for it. */
+    /**
+     * A time tick stops deleting once its changes reach this size, so that it hardly delays other
+     * commands.
+     */
     private static final long TICK_BYTES_MAX = 256 << 10;
 
     private final TreeMap<String, Long> nextDeadlines = new TreeMap<>();
@@ -107,8 +110,8 @@ final class Tables {
     }
 
     /**
-     * Deletes a bounded number of expired keys in a draft, beginning with the table that is due
-     * longest.
+     * Deletes a bounded number of expired keys in a draft, beginning with the table that has the
+     * oldest deadline.
      */
     void expire(long nowMillis, Draft draft) {
         nextDeadlines.entrySet().stream()
@@ -120,7 +123,10 @@ final class Tables {
                                         .expire(nowMillis, TICK_BYTES_MAX));
     }
 
-    /** The next deadline in the tables of some names; {@link Keyspace#NEVER} if there is none. */
+    /**
+     * The earliest deadline in the tables whose names match; {@link Keyspace#NEVER} if there is
+     * none.
+     */
     long nextDeadline(Predicate<String> names) {
         long next = Keyspace.NEVER;
         for (Map.Entry<String, Long> table : nextDeadlines.entrySet()) {

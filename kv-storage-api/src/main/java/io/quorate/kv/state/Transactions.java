@@ -9,7 +9,7 @@ import io.quorate.kv.KvOutcome;
 import io.quorate.kv.Mutation;
 import io.quorate.kv.Transaction;
 import io.quorate.kv.state.HistoryRecord.WrittenKey;
-import io.quorate.kv.state.WriteSet.Place;
+import io.quorate.kv.state.WriteSet.QualifiedKey;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,7 +17,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Decides whether a transaction conflicts. If not, writes its changes and their history. */
+/**
+ * Executes writes and transactions: checks them for errors and conflicts, and records their changes
+ * and their history.
+ */
 final class Transactions {
 
     private final VersionHistory history;
@@ -31,7 +34,7 @@ final class Transactions {
         this.families = families;
     }
 
-    /** Does a single change, which conflicts with nothing. */
+    /** Executes a single write, which is not checked for conflicts. */
     KvOutcome write(long version, KvOperation operation, Changes changes) {
         Optional<KvError> problem = problem(operation);
         return problem.isPresent()
@@ -51,7 +54,7 @@ final class Transactions {
         return ColumnFamilies.problem(operation, families.names());
     }
 
-    /** Does an operation that was checked. */
+    /** Executes an operation that has passed validation. */
     private final class SingleWrite implements KvOperation.Handler<KvOutcome> {
         private final long version;
         private final Changes changes;
@@ -73,7 +76,7 @@ final class Transactions {
 
         private KvOutcome set(String family, Bytes key, Optional<Bytes> value) {
             removeDeadline(family, key, changes);
-            return write(version, Map.of(new Place(family, key), value), List.of(), changes);
+            return write(version, Map.of(new QualifiedKey(family, key), value), List.of(), changes);
         }
 
         @Override
@@ -105,13 +108,13 @@ final class Transactions {
 
     private KvOutcome write(
             long version,
-            Map<Place, Optional<Bytes>> values,
+            Map<QualifiedKey, Optional<Bytes>> values,
             List<KeyRange> writeConflicts,
             Changes changes) {
         List<WrittenKey> keys = new ArrayList<>(values.size());
         List<Bytes> images = new ArrayList<>(values.size());
         long imageBytes = 0;
-        for (Map.Entry<Place, Optional<Bytes>> entry : values.entrySet()) {
+        for (Map.Entry<QualifiedKey, Optional<Bytes>> entry : values.entrySet()) {
             WrittenKey written = written(entry.getKey().columnFamily(), entry.getKey().key());
             keys.add(written);
             imageBytes += set(written, entry.getValue(), images, changes);
@@ -120,16 +123,19 @@ final class Transactions {
         return new KvOutcome.Done(version);
     }
 
-    /** Begins the draft of a program or a tick. */
+    /** Begins the draft of a program call or a time tick. */
     Draft draft(Changes changes) {
         return tables.draft(changes, families);
     }
 
-    /** Writes all changes of a draft. Those of clients' keys become one version of the history. */
+    /**
+     * Writes all changes of a draft. The changes to client column families become one version of
+     * the history.
+     */
     void write(long version, Draft draft, Changes changes) {
         Invariant.check(draft.isWritable(), "version %d stores the draft of a query", version);
         tables.write(draft, changes);
-        Map<Place, Optional<Bytes>> values = new LinkedHashMap<>();
+        Map<QualifiedKey, Optional<Bytes>> values = new LinkedHashMap<>();
         draft.families()
                 .forEach(
                         (family, overlay) -> {
@@ -137,7 +143,9 @@ final class Transactions {
                                 overlay.values()
                                         .forEach(
                                                 (key, value) ->
-                                                        values.put(new Place(family, key), value));
+                                                        values.put(
+                                                                new QualifiedKey(family, key),
+                                                                value));
                             }
                         });
         if (!values.isEmpty()) {
@@ -183,7 +191,7 @@ final class Transactions {
                 : image.size();
     }
 
-    /** Commits a transaction as a whole, or not at all. */
+    /** Commits a transaction atomically, or rejects it. */
     KvOutcome commit(long version, Transaction transaction, Changes changes) {
         Optional<KvError> problem = problem(version, transaction);
         if (problem.isPresent()) {
@@ -195,7 +203,9 @@ final class Transactions {
         }
         writes.values()
                 .keySet()
-                .forEach(place -> removeDeadline(place.columnFamily(), place.key(), changes));
+                .forEach(
+                        qualified ->
+                                removeDeadline(qualified.columnFamily(), qualified.key(), changes));
         return writes.isEmpty()
                 ? new KvOutcome.Done(version)
                 : write(version, writes.values(), writes.ranges(), changes);

@@ -13,24 +13,26 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The contents of a store that {@link KvStore#packsHistory packs its history}, as every other store
- * has them: each history record and each before-image is an entry. Reading them sorts up to 32 MiB
- * of before-images in memory.
+ * The contents of a store that {@link KvStore#packsHistory packs its history}, in the portable form
+ * that every other store has: each history record and each before-image is a separate entry.
+ * Reading the contents sorts up to 32 MiB of before-images in memory.
  */
 public final class UnpackedContents implements KvContents {
 
     private final KvContents stored;
 
-    /** Shows {@code stored}, which may also be without packs. */
+    /** Wraps {@code stored}, which need not contain any packs. */
     public UnpackedContents(KvContents stored) {
         this.stored = stored;
     }
 
     /**
-     * Shows a store that {@link KvStore#defersWrites defers writes}, as every other store has it:
-     * with the present values, and with before-images. Reading it loads the window into memory.
+     * The contents of a store that {@link KvStore#defersWrites defers writes}, in the portable
+     * form: with the current values, and with before-images. Reading them loads the window into
+     * memory.
      *
-     * @param held the same state as {@code stored}, which is read while a query of this runs
+     * @param held a pinned view of the same state; {@code stored} is read while a query on this
+     *     view runs
      */
     public static KvContents withDeferredWrites(KvContents stored, HeldState held) {
         return new PresentContents(new UnpackedContents(stored), held);
@@ -49,16 +51,19 @@ public final class UnpackedContents implements KvContents {
     }
 
     /**
-     * Relies on the order of keys: packed metadata, column families, history, metadata, and last
+     * Expands the packs in a stream of entries. It relies on the key order in {@link
+     * Layout#FAMILY}: packed metadata, column families, history, metadata, and finally
      * before-images.
      */
     private static final class Unpacker implements Visitor {
         private final Visitor target;
 
-        /** Before-images from packs, which wait for their place; once sorted, the next is last. */
+        /**
+         * Before-images from packs that are not emitted yet. Once sorted, the smallest key is last.
+         */
         private final List<KvEntry> images = new ArrayList<>();
 
-        /** Those of the column families that exist. */
+        /** The incarnations of the existing column families. */
         private final Set<Long> incarnations = new HashSet<>(Set.of(0L));
 
         private boolean inState;
@@ -80,7 +85,7 @@ public final class UnpackedContents implements KvContents {
         void endFamily() throws IOException {
             meta = null;
             while (!images.isEmpty()) {
-                passNextImage();
+                emitNextImage();
             }
         }
 
@@ -101,7 +106,8 @@ public final class UnpackedContents implements KvContents {
                         HistoryPack.decode(value, packed.deletedThrough())) {
                     target.entry(Layout.history(version.number()), version.record());
                     if (!packed.isDeferred(version.number())) {
-                        version.forEachImage((place, image) -> addImage(place, image, packed));
+                        version.forEachImage(
+                                (imageKey, image) -> addImage(imageKey, image, packed));
                     }
                 }
             } else if (key.equals(Layout.META)) {
@@ -110,7 +116,7 @@ public final class UnpackedContents implements KvContents {
             } else {
                 while (!images.isEmpty()
                         && images.get(images.size() - 1).key().compareTo(key) < 0) {
-                    passNextImage();
+                    emitNextImage();
                 }
                 if (key.startsWith(Layout.FAMILIES)) {
                     incarnations.add(Layout.number(value, 0));
@@ -119,14 +125,14 @@ public final class UnpackedContents implements KvContents {
             }
         }
 
-        private void addImage(Bytes place, Bytes image, PackedMeta packed) {
+        private void addImage(Bytes imageKey, Bytes image, PackedMeta packed) {
             if (!packed.common().isUpgraded()
-                    || incarnations.contains(Layout.number(place, Layout.BEFORE.size()))) {
-                images.add(new KvEntry(place, image));
+                    || incarnations.contains(Layout.number(imageKey, Layout.BEFORE.size()))) {
+                images.add(new KvEntry(imageKey, image));
             }
         }
 
-        private void passNextImage() throws IOException {
+        private void emitNextImage() throws IOException {
             KvEntry image = images.remove(images.size() - 1);
             target.entry(image.key(), image.value());
         }

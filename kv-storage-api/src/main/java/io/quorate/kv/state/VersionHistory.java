@@ -10,12 +10,12 @@ import java.util.Optional;
 import java.util.function.LongPredicate;
 
 /**
- * The writes above the oldest readable version, as the applying thread sees them. It moves the
- * window, and decides conflicts.
+ * The history above the oldest readable version, as the applying thread sees it. It advances the
+ * window, and answers conflict checks.
  *
- * <p>A state begins by weighing each write with the value that it replaces, which takes a read.
- * After its {@link #upgrade} a put weighs as much as its own value, and a store that {@link
- * KvStore#defersWrites defers writes} reads nothing for it.
+ * <p>In a new state, a write weighs as much as the value that it replaces, so it has to read that
+ * value. After the {@link #upgrade} a put weighs as much as its own value, so a store that {@link
+ * KvStore#defersWrites defers writes} needs no read.
  *
  * <p>Invariant: weights and conflicts depend on the applied commands alone, and can be rebuilt from
  * the store.
@@ -87,7 +87,7 @@ final class VersionHistory {
         return upgraded && mayDefer;
     }
 
-    /** Starts again with the history of a store. */
+    /** Replaces the in-memory history by that of a stored state. */
     void load(KvView view) {
         PackedMeta meta = StateRecords.packedMeta(view);
         oldest = meta.common().oldest();
@@ -164,7 +164,10 @@ final class VersionHistory {
         keep(version, record);
     }
 
-    /** The newest version that wrote into a range, if that is above {@code readVersion}. */
+    /**
+     * The newest version that wrote into a range. The result is only exact if it is above {@code
+     * readVersion}.
+     */
     long newestIn(KeyRange range, long readVersion) {
         Invariant.check(
                 readVersion >= oldest,
@@ -191,7 +194,10 @@ final class VersionHistory {
         return write == null ? 0 : write.version();
     }
 
-    /** Moves the window up to {@code version}, and deletes history below it. */
+    /**
+     * Advances the window for the command of {@code version}, and deletes history that has left the
+     * window.
+     */
     void advance(long version, Changes changes) {
         Invariant.check(
                 version > oldest,
@@ -220,7 +226,10 @@ final class VersionHistory {
         }
     }
 
-    /** From now on a put weighs as much as its own value. Does nothing the second time. */
+    /**
+     * Applies the {@link VersionedStore#UPGRADE}: from now on a put weighs as much as its own
+     * value. Does nothing the second time.
+     */
     void upgrade(Changes changes) {
         if (!upgraded) {
             upgraded = true;
@@ -230,8 +239,9 @@ final class VersionHistory {
     }
 
     /**
-     * An upgraded state has no before-images of dropped column families, since those of deferred
-     * writes are dropped with them. {@link UnpackedContents} omits those in packs.
+     * In an upgraded state, deletes the before-images of a dropped column family. The images of
+     * deferred writes vanish with the column family, so stores that do not defer must drop theirs
+     * too. {@link UnpackedContents} omits the images in packs.
      */
     void familyDropped(long incarnation, Changes changes) {
         if (upgraded) {
@@ -252,7 +262,7 @@ final class VersionHistory {
                 });
     }
 
-    /** Ends a batch of commands, at the group's time. */
+    /** Ends a batch: stores the deferred writes that have left the window, and the metadata. */
     void finish(long nowMillis, boolean hasPrograms, Changes changes) {
         Invariant.check(
                 !upgraded || expired.isEmpty(),
@@ -276,7 +286,10 @@ final class VersionHistory {
         return true;
     }
 
-    /** The store has the batch, so readers find there what has left the window. */
+    /**
+     * Called once the batch is stored. Frees the writes that have left the window, since readers
+     * now find them in the store.
+     */
     void stored() {
         window = window.dropThrough(oldest);
     }

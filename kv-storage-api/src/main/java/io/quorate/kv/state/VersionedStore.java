@@ -36,19 +36,19 @@ import java.util.function.Supplier;
  *
  * <p>{@link #apply}, {@link #applyInSteps}, {@link #skipTo}, {@link #snapshot} and {@link #restore}
  * are called by one thread at a time; queries by any thread at the same time. Exceptions of the
- * store are passed on. It does not own the store, but nothing else may write to it.
+ * store propagate. This class does not own the store, but nothing else may write to it.
  *
  * <p>Invariant: outcomes and contents depend on the commands and their positions alone. Everything
- * that decides about them is written to the store in one step with the data, so they are the same
- * after a restart, and on a store that was restored from a snapshot.
+ * that they depend on is stored atomically with the data, so they are the same after a restart, and
+ * on a store that was restored from a snapshot.
  */
 public final class VersionedStore {
 
     /**
      * A {@link KvCommand.Run} of this name upgrades the state: from then on the window weighs a put
-     * by its own value, so a write needs no read. It is no program that clients can call. It has
-     * that form since an older build stops at a program that it lacks, where it would skip a new
-     * kind of command. Propose it only once all replicas know it.
+     * by its own value, so a write needs no read. Clients cannot call it. It has the form of a
+     * program call because released builds stop at a program that they lack, but skip an unknown
+     * kind of command. Propose it only once all replicas support it.
      */
     public static final ProgramId UPGRADE = new ProgramId(Programs.RESERVED_NAME, 2);
 
@@ -70,18 +70,20 @@ public final class VersionedStore {
     /**
      * Opens the state in a store, with the programs on the class path.
      *
-     * @throws IllegalStateException if something else wrote it
+     * @throws IllegalStateException if the store was not written through this class
      */
     public VersionedStore(KvStore store) {
         this(store, KeptWindow.DEFAULT);
     }
 
-    /** The same with another window, which has to be the same on every replica, always. */
+    /**
+     * Opens the state with a custom window, which must be the same on every replica at all times.
+     */
     public VersionedStore(KvStore store, KeptWindow window) {
         this(store, window, Programs.onClassPath());
     }
 
-    /** The same with the given programs. */
+    /** Opens the state with a custom window and the given programs. */
     public VersionedStore(KvStore store, KeptWindow window, Programs available) {
         this.store = store;
         this.writer = new StateWriter(store, window, available);
@@ -100,7 +102,8 @@ public final class VersionedStore {
     }
 
     /**
-     * Applies commands in order, all in one step together with the position of the last one.
+     * Applies commands in order. Their changes and the position of the last one are stored
+     * atomically.
      *
      * @param commands with strictly increasing positions above {@link #appliedPosition}
      * @return one outcome for each, in their order
@@ -115,8 +118,8 @@ public final class VersionedStore {
 
     /**
      * As {@link #apply}, but in bounded memory: a small command may delete thousands of keys or a
-     * large value. Each step stores whole commands, so a crash or a failure of the store may leave
-     * only the first commands applied.
+     * large value. Each step stores complete commands, so a crash or a failure of the store may
+     * leave only the first commands applied.
      */
     public List<KvOutcome> applyInSteps(List<PositionedCommand> commands) {
         return apply(commands, STEP_BYTES);
@@ -150,7 +153,7 @@ public final class VersionedStore {
         return writer.statistics().timeMillis();
     }
 
-    /** Figures about the state, as of the last {@link #apply}; its size as of now. */
+    /** Statistics as of the last {@link #apply}, with the current size. */
     public KvStatistics stats() {
         StoreSize size = isUpgraded() ? sizeOf(this::deferredSize) : StoreSize.NONE;
         for (String family : columnFamilies()) {
@@ -181,7 +184,7 @@ public final class VersionedStore {
     }
 
     /**
-     * The value of a key, now.
+     * The current value of a key.
      *
      * @throws KvException with {@link KvError.UnknownColumnFamily}
      */
@@ -202,7 +205,7 @@ public final class VersionedStore {
     }
 
     /**
-     * A part of a column family, now: no more than a {@link io.quorate.kv.RangePage} takes.
+     * Reads a range of the current state, up to the limits of a {@link io.quorate.kv.RangePage}.
      *
      * @throws KvException with {@link KvError.UnknownColumnFamily}
      */
@@ -212,7 +215,7 @@ public final class VersionedStore {
     }
 
     /**
-     * A part of a column family as it was at a version.
+     * Reads a range as it was at a version.
      *
      * @throws KvException with {@link KvError.UnknownColumnFamily}, {@link KvError.VersionTooOld}
      *     or {@link KvError.VersionAhead}
@@ -223,7 +226,7 @@ public final class VersionedStore {
     }
 
     /**
-     * Holds a version that was applied; empty if this kind of store does not support it.
+     * Pins a version that was applied; empty if this kind of store does not support it.
      *
      * @param readers runs its queries
      */
@@ -245,8 +248,8 @@ public final class VersionedStore {
     }
 
     /**
-     * Adds a listener, which is called after each {@link #apply} and {@link #restore} by their
-     * thread, and so must be quick. Exceptions that it throws are logged and ignored.
+     * Adds a listener, which the applying thread calls after each {@link #apply} and {@link
+     * #restore}, so it must return quickly. Exceptions that it throws are logged and ignored.
      */
     public void addListener(Runnable listener) {
         listeners.add(listener);
@@ -265,7 +268,7 @@ public final class VersionedStore {
         return names;
     }
 
-    /** A fingerprint of the whole state: data, history and sessions. Reads all data. */
+    /** The digest of the complete state: data, history and sessions. Reads all data. */
     public StateDigest digest() {
         return store.digest();
     }
@@ -286,7 +289,7 @@ public final class VersionedStore {
         notifyListeners();
     }
 
-    /** The state is applied already: a listener that fails changes nothing. */
+    /** The changes are already stored, so a listener that fails is only logged. */
     private void notifyListeners() {
         for (Runnable listener : listeners) {
             try {

@@ -12,12 +12,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The recent writes of clients' keys, in memory. It answers conflict checks, reads and watches.
+ * An in-memory index of the recent writes to client column families. It serves conflict checks,
+ * reads and watches.
  *
- * <p>Its list of segments never changes, but the last segment grows. So any thread may read it, and
- * may find writes that the store does not have yet.
+ * <p>The list of segments is immutable, and only the last segment grows. So any thread may read a
+ * window, and may find writes that the store does not have yet.
  *
- * <p>Invariant: it has every write above {@link #droppedThrough}, up to its last one.
+ * <p>Invariant: the window contains every write above {@link #droppedThrough}, up to its newest
+ * one.
  */
 final class Window {
 
@@ -57,7 +59,7 @@ final class Window {
     }
 
     /**
-     * Appends the writes of the newest version. The caller goes on with the returned window.
+     * Appends the writes of the newest version. The caller must continue with the returned window.
      *
      * @param images one for each key; ignored for {@link Write.Kind#UNPACKED}
      */
@@ -97,7 +99,7 @@ final class Window {
         Segment target =
                 last == null
                         ? Segment.first(bytes)
-                        : last.hasRoomFor(bytes) ? last : last.next(bytes);
+                        : last.hasCapacityFor(bytes) ? last : last.next(bytes);
         target.add(version, written.incarnation(), written.key(), kind, image);
         if (target == last) {
             return this;
@@ -176,7 +178,10 @@ final class Window {
         return newest != null && newest.isDeferred() ? newest.value() : stored.get();
     }
 
-    /** The first write of a key within two versions that has a packed before-image, or null. */
+    /**
+     * The first write of a key in the versions ({@code above}, {@code through}] that has a packed
+     * before-image; null if there is none.
+     */
     @Nullable Write firstPacked(long above, long through, long incarnation, Bytes key) {
         int hash = Segment.hash(incarnation, key);
         for (Segment segment : through > above ? segmentsAbove(above) : List.<Segment>of()) {
@@ -226,7 +231,7 @@ final class Window {
         }
     }
 
-    /** The keys in a range that were written above a version, and maybe some older ones. */
+    /** The keys in a range that were written above a version, and possibly some older ones. */
     WindowKeys keys(long above, long incarnation, KeyRange range, boolean reverse) {
         return new WindowKeys(segmentsAbove(above), incarnation, range, reverse);
     }

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
-/** The keys that some segments have in a range, each once and in order. */
+/** Iterates over the distinct keys that several segments contain in a range, in order. */
 final class WindowKeys {
 
-    /** The keys of one segment that are left. */
+    /** The remaining keys of one segment. */
     private static final class Run {
         private final Segment segment;
         private final int[] sorted;
@@ -19,7 +19,10 @@ final class WindowKeys {
         private int left;
         private Bytes key;
 
-        /** Over the sorted keys from {@code low} to below {@code high}, at least one. */
+        /**
+         * Covers the sorted keys at the indexes [{@code low}, {@code high}), which must not be
+         * empty.
+         */
         Run(Segment segment, int[] sorted, int low, int high, boolean reverse) {
             this.segment = segment;
             this.sorted = sorted;
@@ -73,7 +76,7 @@ final class WindowKeys {
         return key;
     }
 
-    /** Takes the next key, unless it comes after {@code limit}; null otherwise. */
+    /** Takes the next key; null if none is left, or if it comes after {@code limit}. */
     @Nullable Bytes nextThrough(Bytes limit) {
         return runs.isEmpty() || order.compare(runs.element().key, limit) > 0 ? null : next();
     }

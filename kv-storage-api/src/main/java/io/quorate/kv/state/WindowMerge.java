@@ -3,10 +3,13 @@ package io.quorate.kv.state;
 import io.quorate.api.Bytes;
 import java.util.Optional;
 
-/** Receives the stored entries of a range, and passes them on together with those of a window. */
+/**
+ * Merges the stored entries of a range with the keys that a window has in it, and emits them in
+ * order.
+ */
 final class WindowMerge implements Changes.Visitor {
 
-    /** Decides the value of a key that the window has. */
+    /** Resolves the value of a key that occurs in the window. */
     interface Resolver {
         Optional<Bytes> value(Bytes key, Optional<Bytes> stored);
     }
@@ -38,7 +41,7 @@ final class WindowMerge implements Changes.Visitor {
         return continues;
     }
 
-    /** Passes on the keys behind the last stored one. */
+    /** Emits the window's keys that follow the last stored entry. */
     void finish() {
         while (continues) {
             Bytes written = keys.next();
@@ -48,7 +51,7 @@ final class WindowMerge implements Changes.Visitor {
 
     private boolean visit(Bytes key, Optional<Bytes> stored) {
         Optional<Bytes> value = resolver.value(key, stored);
-        // A copy, since a kept key would keep its whole segment in memory.
+        // Copy the key, since a caller that keeps it would otherwise retain the entire segment.
         continues = value.isEmpty() || visitor.entry(Bytes.wrap(key.toByteArray()), value.get());
         return continues;
     }

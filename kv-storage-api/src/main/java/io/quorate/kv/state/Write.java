@@ -3,16 +3,24 @@ package io.quorate.kv.state;
 import io.quorate.api.Bytes;
 import java.util.Optional;
 
-/** One write of a key, as the {@link Window} has it. */
+/** One write of a key, in the {@link Window}. */
 record Write(Segment segment, int index) {
 
-    /** What the window knows about the key's value. */
+    /** Where the new and the old value of the key are stored. */
     enum Kind {
-        /** The image is the new value. The store gets that when the version leaves the window. */
+        /**
+         * The image is the new value. It is written to the store when the version leaves the
+         * window.
+         */
         DEFERRED,
-        /** The store has the new value. The image is the old one; empty if that is the same. */
+        /**
+         * The store has the new value. The image is the old value; empty if the value did not
+         * change.
+         */
         PACKED,
-        /** The store has the new value, and the old one as an entry of its own if it differs. */
+        /**
+         * The store has the new value, and, if the value changed, the old one as a separate entry.
+         */
         UNPACKED
     }
 
@@ -33,12 +41,12 @@ record Write(Segment segment, int index) {
         return kind() == Kind.DEFERRED;
     }
 
-    /** Shares the memory of the whole segment. */
+    /** The result is a view of the segment's memory. */
     Bytes key() {
         return segment.key(index);
     }
 
-    /** As {@link Layout#image}. Shares the memory of the whole segment. */
+    /** The image, encoded by {@link Layout#image}. The result is a view of the segment's memory. */
     Bytes image() {
         return segment.image(index);
     }

@@ -13,20 +13,20 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The write set of a transaction: keys with their new values, and further ranges that count as
+ * The write set of a transaction: keys with their new values, and additional ranges that count as
  * written.
  */
 final class WriteSet implements Mutation.Handler<WriteSet> {
 
     /** A key in its column family. */
-    record Place(String columnFamily, Bytes key) {}
+    record QualifiedKey(String columnFamily, Bytes key) {}
 
     private final long version;
     private final Changes changes;
-    private final Map<Place, Optional<Bytes>> values = new LinkedHashMap<>();
+    private final Map<QualifiedKey, Optional<Bytes>> values = new LinkedHashMap<>();
     private final List<KeyRange> ranges;
 
-    /** The number of the next mutation. */
+    /** The index of the next mutation, for versionstamps. */
     private int order;
 
     private int clearedKeys;
@@ -39,9 +39,9 @@ final class WriteSet implements Mutation.Handler<WriteSet> {
     }
 
     /**
-     * Goes through the mutations of a transaction.
+     * Computes the write set from the mutations of a transaction.
      *
-     * @param version at which the transaction is done
+     * @param version the commit version of the transaction
      * @param changes the changes of earlier commands of the batch
      */
     static WriteSet of(Transaction transaction, long version, Changes changes) {
@@ -54,7 +54,7 @@ final class WriteSet implements Mutation.Handler<WriteSet> {
     }
 
     /** The new values, in the order in which they were first written; empty for a removed key. */
-    Map<Place, Optional<Bytes>> values() {
+    Map<QualifiedKey, Optional<Bytes>> values() {
         return values;
     }
 
@@ -87,8 +87,9 @@ final class WriteSet implements Mutation.Handler<WriteSet> {
     }
 
     private WriteSet set(Mutation mutation) {
-        Place place = new Place(mutation.columnFamily(), mutation.keyAt(version, order));
-        values.put(place, mutation.valueAt(version, order));
+        QualifiedKey qualified =
+                new QualifiedKey(mutation.columnFamily(), mutation.keyAt(version, order));
+        values.put(qualified, mutation.valueAt(version, order));
         return this;
     }
 
@@ -96,22 +97,22 @@ final class WriteSet implements Mutation.Handler<WriteSet> {
     public WriteSet onDeleteRange(Mutation.DeleteRange delete) {
         KeyRange range = delete.range();
         ranges.add(range);
-        values.replaceAll((place, value) -> isIn(place, range) ? Optional.empty() : value);
+        values.replaceAll((qualified, value) -> isIn(qualified, range) ? Optional.empty() : value);
         changes.forEach(
                 range,
                 (key, value) -> {
                     clearedKeys++;
                     clearedBytes += (long) key.size() + value.size();
-                    values.put(new Place(range.columnFamily(), key), Optional.empty());
+                    values.put(new QualifiedKey(range.columnFamily(), key), Optional.empty());
                     return problem().isEmpty();
                 });
         return this;
     }
 
-    private static boolean isIn(Place place, KeyRange range) {
-        return place.columnFamily().equals(range.columnFamily())
-                && place.key().compareTo(range.begin()) >= 0
-                && (range.end().isEmpty() || place.key().compareTo(range.end().get()) < 0);
+    private static boolean isIn(QualifiedKey qualified, KeyRange range) {
+        return qualified.columnFamily().equals(range.columnFamily())
+                && qualified.key().compareTo(range.begin()) >= 0
+                && (range.end().isEmpty() || qualified.key().compareTo(range.end().get()) < 0);
     }
 
     /** The error if the cleared ranges have more keys than a transaction may clear. */

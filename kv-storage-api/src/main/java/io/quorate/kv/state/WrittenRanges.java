@@ -9,11 +9,11 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * The newest versions that wrote whole ranges, as far back as conflicts depend on them.
+ * Tracks which version last wrote each key range, for conflict checks within the window.
  *
- * <p>Invariant: the borders of a column family divide its keys into parts. A part begins at its
- * border, and the newest range that covers it was written at the border's version. No range covers
- * the keys before the first border.
+ * <p>Invariant: the boundaries of a column family divide its keys into intervals. Each boundary
+ * starts an interval, and maps to the newest version that wrote it. No range covers the keys before
+ * the first boundary.
  */
 final class WrittenRanges {
 
@@ -21,8 +21,8 @@ final class WrittenRanges {
 
     private record Written(long version, KeyRange range) {}
 
-    /** By column family. */
-    private final Map<String, TreeMap<Bytes, Long>> borders = new HashMap<>();
+    /** The boundaries of each column family. */
+    private final Map<String, TreeMap<Bytes, Long>> boundaries = new HashMap<>();
 
     private final ArrayDeque<Written> byAge = new ArrayDeque<>();
 
@@ -36,7 +36,7 @@ final class WrittenRanges {
                 "a range of version %d is added out of order",
                 version);
         TreeMap<Bytes, Long> family =
-                borders.computeIfAbsent(range.columnFamily(), name -> new TreeMap<>());
+                boundaries.computeIfAbsent(range.columnFamily(), name -> new TreeMap<>());
         long behind = range.end().map(end -> versionAt(family, end)).orElse(NEVER);
         within(family, range).clear();
         family.put(range.begin(), version);
@@ -46,7 +46,7 @@ final class WrittenRanges {
 
     /** The newest version that wrote into a range that is not empty; 0 if none did. */
     long newestIn(KeyRange range) {
-        TreeMap<Bytes, Long> family = borders.get(range.columnFamily());
+        TreeMap<Bytes, Long> family = boundaries.get(range.columnFamily());
         if (family == null) {
             return NEVER;
         }
@@ -61,19 +61,19 @@ final class WrittenRanges {
     void forgetThrough(long oldest) {
         while (!byAge.isEmpty() && byAge.getFirst().version() <= oldest) {
             KeyRange range = byAge.removeFirst().range();
-            TreeMap<Bytes, Long> family = borders.get(range.columnFamily());
+            TreeMap<Bytes, Long> family = boundaries.get(range.columnFamily());
             if (family != null) {
-                forgetBorder(family, range.begin(), oldest);
-                range.end().ifPresent(end -> forgetBorder(family, end, oldest));
+                forgetBoundary(family, range.begin(), oldest);
+                range.end().ifPresent(end -> forgetBoundary(family, end, oldest));
                 if (family.isEmpty()) {
-                    borders.remove(range.columnFamily());
+                    boundaries.remove(range.columnFamily());
                 }
             }
         }
     }
 
-    /** Removes a border between two old parts. */
-    private static void forgetBorder(TreeMap<Bytes, Long> family, Bytes at, long oldest) {
+    /** Removes a boundary if the intervals on both sides are too old to cause conflicts. */
+    private static void forgetBoundary(TreeMap<Bytes, Long> family, Bytes at, long oldest) {
         Long above = family.get(at);
         Map.Entry<Bytes, Long> below = family.lowerEntry(at);
         if (above != null && above <= oldest && (below == null || below.getValue() <= oldest)) {
@@ -82,8 +82,8 @@ final class WrittenRanges {
     }
 
     private static long versionAt(TreeMap<Bytes, Long> family, Bytes key) {
-        Map.Entry<Bytes, Long> border = family.floorEntry(key);
-        return border == null ? NEVER : border.getValue();
+        Map.Entry<Bytes, Long> boundary = family.floorEntry(key);
+        return boundary == null ? NEVER : boundary.getValue();
     }
 
     private static NavigableMap<Bytes, Long> within(TreeMap<Bytes, Long> family, KeyRange range) {
@@ -98,7 +98,7 @@ final class WrittenRanges {
     }
 
     void clear() {
-        borders.clear();
+        boundaries.clear();
         byAge.clear();
     }
 }

@@ -100,7 +100,7 @@ class HistoryPackTest {
     }
 
     @Test
-    void deletedPacksMakeRoomForNewOnes() {
+    void deletedPacksFreeCapacityForNewOnes() {
         new VersionedStore(packing, WINDOW).apply(puts(2_000, 20_000));
 
         assertThat(stored(Layout.HISTORY))

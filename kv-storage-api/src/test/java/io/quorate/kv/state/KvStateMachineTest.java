@@ -174,7 +174,7 @@ class KvStateMachineTest {
     }
 
     @Test
-    void everyCommandThatIsNoOperationHasTheSameOutcomeAndChangesNothing() {
+    void everyMalformedCommandHasTheSameOutcomeAndChangesNothing() {
         apply(1, put("a", "1"));
         Bytes hash = store.digest().hash();
         Bytes good = put("a", "2");

@@ -43,17 +43,17 @@ class VersionedStoreTest {
 
     @Test
     void listenerThatThrowsChangesNothingForAnybodyElse() {
-        AtomicInteger told = new AtomicInteger();
+        AtomicInteger notified = new AtomicInteger();
         versions.addListener(
                 () -> {
                     throw new IllegalStateException("the listener fails");
                 });
-        versions.addListener(told::incrementAndGet);
+        versions.addListener(notified::incrementAndGet);
 
         assertThat(versions.apply(List.of(put(1)))).containsExactly(new KvOutcome.Done(1));
         assertThat(versions.apply(List.of(put(2)))).containsExactly(new KvOutcome.Done(2));
 
-        assertThat(told).hasValue(2);
+        assertThat(notified).hasValue(2);
         assertThat(get()).contains(Bytes.utf8("v2"));
     }
 
