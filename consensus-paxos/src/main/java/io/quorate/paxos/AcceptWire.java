@@ -15,8 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The message that carries new values, in the bytes that Protobuf defines for it: written straight
- * from the values, which stay where they are when it is read.
+ * Encodes and decodes {@link Accept} in its Protobuf wire format, by hand, to avoid copying the
+ * values into Protobuf's objects.
  */
 final class AcceptWire {
 
@@ -46,9 +46,9 @@ final class AcceptWire {
         return (field << 3) | WireFormat.WIRETYPE_FIXED64;
     }
 
-    // ---- out: zeros are left out, as Protobuf does ----
+    // ---- encoding: fields that are zero are omitted, as in Protobuf ----
 
-    /** The envelope with this message in it, behind {@code version}. */
+    /** Encodes {@code version}, followed by an envelope that contains the message. */
     static Bytes encode(byte version, Accept accept) {
         int content = contentBytes(accept);
         byte[] envelope = new byte[1 + lengthBytes(PaxosEnvelope.ACCEPT_FIELD_NUMBER, content)];
@@ -77,10 +77,11 @@ final class AcceptWire {
         }
     }
 
-    private static void write(Item item, long around, CodedOutputStream out) throws IOException {
+    private static void write(Item item, long messageBallot, CodedOutputStream out)
+            throws IOException {
         Bytes payload = item.value().payload();
         number(out, ItemBody.SLOT_FIELD_NUMBER, item.slot());
-        fixed(out, ItemBody.BALLOT_FIELD_NUMBER, ownBallot(item, around));
+        fixed(out, ItemBody.BALLOT_FIELD_NUMBER, ownBallot(item, messageBallot));
         number(out, ItemBody.KIND_FIELD_NUMBER, item.value().kind().code());
         if (!payload.isEmpty()) {
             out.writeUInt32NoTag(PAYLOAD_TAG);
@@ -90,9 +91,12 @@ final class AcceptWire {
         number(out, ItemBody.ERA_FIELD_NUMBER, item.era());
     }
 
-    /** The ballot of the message around it is left out. */
-    private static long ownBallot(Item item, long around) {
-        return item.ballot() == around ? 0 : item.ballot();
+    /**
+     * The ballot to encode for an item: 0, and so omitted, if it equals that of the enclosing
+     * message.
+     */
+    private static long ownBallot(Item item, long messageBallot) {
+        return item.ballot() == messageBallot ? 0 : item.ballot();
     }
 
     private static int contentBytes(Accept accept) {
@@ -108,10 +112,10 @@ final class AcceptWire {
         return bytes;
     }
 
-    private static int itemBytes(Item item, long around) {
+    private static int itemBytes(Item item, long messageBallot) {
         int payload = item.value().payload().size();
         return numberBytes(ItemBody.SLOT_FIELD_NUMBER, item.slot())
-                + fixedBytes(ItemBody.BALLOT_FIELD_NUMBER, ownBallot(item, around))
+                + fixedBytes(ItemBody.BALLOT_FIELD_NUMBER, ownBallot(item, messageBallot))
                 + numberBytes(ItemBody.KIND_FIELD_NUMBER, item.value().kind().code())
                 + (payload == 0 ? 0 : lengthBytes(ItemBody.PAYLOAD_FIELD_NUMBER, payload))
                 + numberBytes(ItemBody.ERA_FIELD_NUMBER, item.era());
@@ -144,7 +148,7 @@ final class AcceptWire {
         }
     }
 
-    // ---- in ----
+    // ---- decoding ----
 
     /** Whether an envelope contains, after its version, this message and nothing else. */
     static boolean isAccept(byte[] envelope, int start) throws IOException {
@@ -196,7 +200,7 @@ final class AcceptWire {
         return PaxosDecoder.accept(ballot, seq, base, committed, items);
     }
 
-    /** A value as it was read, with nothing of it checked. */
+    /** The fields of an item as they were decoded, before validation. */
     record Read(long slot, long ballot, int kind, Bytes payload, long era) {}
 
     private static Read item(byte[] envelope, int start, CodedInputStream in) throws IOException {

@@ -8,7 +8,7 @@ import io.quorate.paxos.v1.PaxosEnvelope;
 import io.quorate.runtime.MessageCodec;
 import java.io.IOException;
 
-/** Messages as Protobuf, behind one byte with the version of the format. */
+/** Encodes each message as one byte with the format version, followed by Protobuf. */
 final class PaxosCodec implements MessageCodec<PaxosMessage> {
 
     /** The first byte of every message. */

@@ -40,7 +40,9 @@ import io.quorate.runtime.core.Priority;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads messages from Protobuf, and checks all that comes from outside. */
+/**
+ * Converts Protobuf to messages, and validates every field, since the peer's bytes are not trusted.
+ */
 final class PaxosDecoder {
 
     /** Slots and counters are at most this, so that sums never overflow. */
@@ -57,12 +59,12 @@ final class PaxosDecoder {
         return switch (envelope.getBodyCase()) {
             case PROBE ->
                     new Probe(
-                            attempt(envelope.getProbe().getBallot()),
+                            requiredBallot(envelope.getProbe().getBallot()),
                             number(envelope.getProbe().getEra()));
             case PROBE_REPLY -> probeReply(envelope.getProbeReply());
             case PREPARE ->
                     new Prepare(
-                            attempt(envelope.getPrepare().getBallot()),
+                            requiredBallot(envelope.getPrepare().getBallot()),
                             number(envelope.getPrepare().getFrom()),
                             ballot(envelope.getPrepare().getReleased()));
             case PROMISE -> promise(envelope.getPromise());
@@ -170,7 +172,7 @@ final class PaxosDecoder {
     /** Checks the fields of an {@link Accept}. */
     static Accept accept(
             long ballot, long seq, long base, long committed, List<AcceptWire.Read> read) {
-        attempt(ballot);
+        requiredBallot(ballot);
         List<Item> items = new ArrayList<>(read.size());
         for (AcceptWire.Read item : read) {
             items.add(item(item, ballot));
@@ -193,7 +195,7 @@ final class PaxosDecoder {
         return items;
     }
 
-    private static Item item(AcceptWire.Read read, long around) {
+    private static Item item(AcceptWire.Read read, long messageBallot) {
         if (read.slot() == 0) {
             throw new IllegalArgumentException("a value in slot 0");
         }
@@ -206,15 +208,18 @@ final class PaxosDecoder {
             Configuration.decode(read.slot(), read.payload());
         }
         return new Item(
-                number(read.slot()), itemBallot(read.ballot(), around), number(read.era()), value);
+                number(read.slot()),
+                itemBallot(read.ballot(), messageBallot),
+                number(read.era()),
+                value);
     }
 
-    private static long itemBallot(long own, long around) {
+    private static long itemBallot(long own, long messageBallot) {
         boolean leftOut = own == Ballot.NONE;
-        if (leftOut == (around == Ballot.NONE)) {
+        if (leftOut == (messageBallot == Ballot.NONE)) {
             throw new IllegalArgumentException("a value whose ballot is missing, or there twice");
         }
-        return leftOut ? around : ballot(own);
+        return leftOut ? messageBallot : ballot(own);
     }
 
     private static Accepted accepted(AcceptedBody body) {
@@ -239,8 +244,8 @@ final class PaxosDecoder {
                 !body.getNeverLeads());
     }
 
-    /** The ballot of a leader or a candidate. */
-    private static long attempt(long ballot) {
+    /** Validates the ballot of a leader or candidate, which must not be {@link Ballot#NONE}. */
+    private static long requiredBallot(long ballot) {
         if (ballot == Ballot.NONE) {
             throw new IllegalArgumentException("a ballot is missing");
         }

@@ -103,20 +103,20 @@ final class PaxosEncoder {
                     LeadNowBody.newBuilder()
                             .setBallot(transfer.ballot())
                             .setRequested(transfer.requested()));
-        } else if (message instanceof PriorityQuery cede) {
-            envelope.setPriorityQuery(priority(cede.ballot(), cede.priority()));
-        } else if (message instanceof PriorityReply claim) {
-            envelope.setPriorityReply(priority(claim.ballot(), claim.priority()));
-        } else if (message instanceof ReadIndex ask) {
-            envelope.setReadIndex(read(ask.life(), ask.id()));
+        } else if (message instanceof PriorityQuery query) {
+            envelope.setPriorityQuery(priority(query.ballot(), query.priority()));
+        } else if (message instanceof PriorityReply reply) {
+            envelope.setPriorityReply(priority(reply.ballot(), reply.priority()));
+        } else if (message instanceof ReadIndex request) {
+            envelope.setReadIndex(read(request.life(), request.id()));
         } else if (message instanceof ReadIndexReply reply) {
             envelope.setReadIndexReply(readReply(reply.life(), reply.id(), reply.position()));
-        } else if (message instanceof QuorumRead ask) {
-            envelope.setQuorumRead(read(ask.life(), ask.id()));
+        } else if (message instanceof QuorumRead request) {
+            envelope.setQuorumRead(read(request.life(), request.id()));
         } else if (message instanceof QuorumReadReply reply) {
             envelope.setQuorumReadReply(readReply(reply.life(), reply.id(), reply.newest()));
         } else {
-            throw new IllegalStateException("a message without a form: " + message);
+            throw new IllegalStateException("a message without an encoding: " + message);
         }
     }
 

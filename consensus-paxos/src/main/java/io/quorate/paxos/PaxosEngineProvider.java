@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Makes Multi-Paxos engines. */
+/** Creates Multi-Paxos engines. */
 public final class PaxosEngineProvider implements EngineProvider {
 
     private static final int COMMAND_OVERHEAD_BYTES = 1_024;

@@ -108,7 +108,7 @@ final class PaxosSettings {
         return settings.duration(HEARTBEAT).dividedBy(TICKS_PER_HEARTBEAT);
     }
 
-    /** Times that contradict each other. */
+    /** Reports timeouts and intervals that contradict each other. */
     static List<SettingProblem> problems(Settings settings) {
         Duration election = settings.duration(ELECTION);
         if (election.compareTo(settings.duration(HEARTBEAT).multipliedBy(3)) >= 0) {
@@ -118,7 +118,7 @@ final class PaxosSettings {
                 SettingProblem.ofDuration(settings, ELECTION, "at least three times " + HEARTBEAT));
     }
 
-    /** A quorum that does not fit the voters. */
+    /** Reports a quorum setting that does not fit the voters. */
     static List<SettingProblem> problems(Settings settings, Membership members) {
         try {
             Quorums.of(settings.text(QUORUM), members.voters());

@@ -14,8 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads and writes the message that carries entries, in the bytes that Protobuf defines for it, but
- * without copying entries into Protobuf's own objects.
+ * Encodes and decodes {@code AppendEntries} in its Protobuf wire format, by hand, to avoid copying
+ * the entries into Protobuf's objects.
  */
 final class AppendWire {
 
@@ -32,9 +32,9 @@ final class AppendWire {
         return (field << 3) | WireFormat.WIRETYPE_VARINT;
     }
 
-    // ---- out: zeros are left out, as Protobuf does ----
+    // ---- encoding: fields that are zero are omitted, as in Protobuf ----
 
-    /** The envelope with this message in it, behind {@code version}. */
+    /** Encodes {@code version}, followed by an envelope that contains the message. */
     static Bytes encode(byte version, AppendEntries append) {
         int content = contentBytes(append);
         byte[] envelope =
@@ -101,7 +101,7 @@ final class AppendWire {
         }
     }
 
-    // ---- in ----
+    // ---- decoding ----
 
     /** Whether an envelope contains, after its version, this message and nothing else. */
     static boolean isAppend(byte[] envelope, int start) throws IOException {

@@ -4,7 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.raft.core.RaftMessage;
 import io.quorate.runtime.MessageCodec;
 
-/** Messages in Protobuf, behind one byte with the version of the format. */
+/** Encodes each message as one byte with the format version, followed by Protobuf. */
 final class RaftCodec implements MessageCodec<RaftMessage> {
 
     /** The first byte of every message. */

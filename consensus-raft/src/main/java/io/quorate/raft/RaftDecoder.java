@@ -22,7 +22,9 @@ import io.quorate.raft.v1.VoteReply;
 import io.quorate.raft.v1.VoteRequest;
 import java.io.IOException;
 
-/** Reads the bytes that {@link RaftEncoder} writes, from a peer that may send anything. */
+/**
+ * Decodes and validates the messages of {@link RaftEncoder}. It does not trust the peer's bytes.
+ */
 final class RaftDecoder {
 
     /** Terms, indexes and counters are at most this, so that sums never overflow. */
@@ -33,7 +35,7 @@ final class RaftDecoder {
     /**
      * Reads a message.
      *
-     * @throws IllegalArgumentException if the bytes are no message
+     * @throws IllegalArgumentException if the bytes are not a valid message
      */
     static RaftMessage decode(Bytes bytes) {
         if (bytes.isEmpty() || bytes.get(0) != RaftCodec.VERSION) {
@@ -78,17 +80,19 @@ final class RaftDecoder {
         };
     }
 
-    private static PreVote preVote(PreVoteRequest ask) {
+    private static PreVote preVote(PreVoteRequest request) {
         return new PreVote(
-                number(ask.getTerm()), number(ask.getLastLogIndex()), number(ask.getLastLogTerm()));
+                number(request.getTerm()),
+                number(request.getLastLogIndex()),
+                number(request.getLastLogTerm()));
     }
 
-    private static RequestVote requestVote(VoteRequest ask) {
+    private static RequestVote requestVote(VoteRequest request) {
         return new RequestVote(
-                number(ask.getTerm()),
-                number(ask.getLastLogIndex()),
-                number(ask.getLastLogTerm()),
-                ask.getTransfer());
+                number(request.getTerm()),
+                number(request.getLastLogIndex()),
+                number(request.getLastLogTerm()),
+                request.getTransfer());
     }
 
     private static AppendEntriesReply appendReply(AppendReply reply) {
@@ -111,8 +115,9 @@ final class RaftDecoder {
                 number(offer.getLastIncludedTerm()));
     }
 
-    private static ReadIndex readIndex(ReadIndexRequest ask) {
-        return new ReadIndex(number(ask.getTerm()), number(ask.getLife()), number(ask.getId()));
+    private static ReadIndex readIndex(ReadIndexRequest request) {
+        return new ReadIndex(
+                number(request.getTerm()), number(request.getLife()), number(request.getId()));
     }
 
     private static ReadIndexReply readIndexReply(ReadIndexResponse reply) {

@@ -24,7 +24,7 @@ import io.quorate.raft.v1.VoteReply;
 import io.quorate.raft.v1.VoteRequest;
 import java.io.IOException;
 
-/** Writes each type of message as the bytes that travel. */
+/** Encodes each type of message for the wire. */
 final class RaftEncoder implements RaftMessage.Encoder {
 
     private static Bytes bytes(RaftEnvelope.Builder message) {

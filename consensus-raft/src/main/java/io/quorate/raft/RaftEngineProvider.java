@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Makes Raft engines. */
+/** Creates Raft engines. */
 public final class RaftEngineProvider implements EngineProvider {
 
     private static final int COMMAND_OVERHEAD_BYTES = 1_024;

@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The settings of the engine, and their translation for a core. */
+/** The settings of the engine, and their conversion to a {@link RaftConfig}. */
 final class RaftSettings {
 
     private static final String HEARTBEAT = "heartbeat_interval";
@@ -68,11 +68,11 @@ final class RaftSettings {
                 Setting.bool(
                         PRE_VOTE,
                         true,
-                        "Whether a node asks whether it could win before it starts an election."),
+                        "Whether a node checks that it could win before it starts an election."),
                 Setting.bool(
                         CHECK_QUORUM,
                         true,
-                        "Whether a leader that hears from no majority steps down."),
+                        "Whether a leader steps down when it loses contact with a majority."),
                 LeaseSettings.leaseReads(
                         "a majority must have it on, and all nodes the same"
                                 + " election timeouts"),
@@ -152,7 +152,7 @@ final class RaftSettings {
         return settings.duration(HEARTBEAT).dividedBy(TICKS_PER_HEARTBEAT);
     }
 
-    /** Times that contradict each other. */
+    /** Reports timeouts and intervals that contradict each other. */
     static List<SettingProblem> problems(Settings settings) {
         Duration fiveBeats = settings.duration(HEARTBEAT).multipliedBy(5);
         Duration electionMin = settings.duration(ELECTION_MIN);

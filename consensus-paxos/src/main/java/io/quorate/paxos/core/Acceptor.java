@@ -13,14 +13,16 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * The promises and accepted values of this node: the durable part of the protocol.
+ * The acceptor role: this node's promise and accepted values, which are the durable state of the
+ * protocol.
  *
  * <p>Invariant: the promise never decreases, and nothing was accepted in a ballot above it.
  *
  * <p>Invariant: a slot has one value for one ballot.
  *
- * <p>Invariant: a slot is handed on only when no restart can bring back another value in it. So
- * after a restart, the remaining values up to the state machine's position are the chosen ones.
+ * <p>Invariant: a slot is handed to the state machine only when no restart can bring back another
+ * value in it. So after a restart, the values up to the state machine's position are the chosen
+ * ones.
  */
 final class Acceptor implements Records.Replay {
 
@@ -36,7 +38,9 @@ final class Acceptor implements Records.Replay {
     private long releasedLsn;
     private long promisedBefore;
 
-    /** The records that are not durable yet, in order. A disk without room makes them wait. */
+    /**
+     * The records that are not durable yet, in order. They pile up while the disk is slow or full.
+     */
     private final ArrayDeque<Unsynced> unsynced = new ArrayDeque<>();
 
     private long unsyncedBytes;
@@ -110,7 +114,7 @@ final class Acceptor implements Records.Replay {
     }
 
     /**
-     * The end of the replay.
+     * Finishes the replay.
      *
      * @param snapshot the position of the current snapshot, 0 if there is none
      * @param applied the newest position in the state machine
@@ -124,7 +128,8 @@ final class Acceptor implements Records.Replay {
             }
         }
         if (snapshot > checkpointDecided) {
-            // It may be another node's: the values kept below it need not be the chosen ones.
+            // The snapshot may come from another node, so the values kept below it need not be the
+            // chosen ones.
             trimTo(snapshot);
         }
         long first = applied;
@@ -145,12 +150,12 @@ final class Acceptor implements Records.Replay {
         return promised;
     }
 
-    /** Whether a restart would not bring back an older promise. */
+    /** Whether the current promise would survive a crash. */
     boolean isPromiseDurable() {
         return isDurable(promiseLsn);
     }
 
-    /** Nothing up to this slot is kept. */
+    /** The highest slot that was trimmed. No slot up to it is kept. */
     long trimmed() {
         return trimmed;
     }
@@ -177,7 +182,7 @@ final class Acceptor implements Records.Replay {
         }
     }
 
-    /** It counts when the newest record is durable. */
+    /** Promises a ballot. The promise may be sent only once the newest record is durable. */
     void promise(long ballot, Effects<PaxosMessage> effects) {
         check(ballot > promised, "promises only rise: %d after %d", ballot, promised);
         promised = ballot;
@@ -196,16 +201,16 @@ final class Acceptor implements Records.Replay {
     /**
      * Accepts values in a ballot that is not below the promise.
      *
-     * @return those that are accepted in this ballot now, new or not; they count when the newest
-     *     record is durable
+     * @return the slots that are now accepted in this ballot, including ones that were before; they
+     *     may be confirmed only once the newest record is durable
      */
     List<Long> accept(long ballot, List<Item> items, Effects<PaxosMessage> effects) {
         return accept(ballot, items, false, effects);
     }
 
     /**
-     * The same for this node's own proposals. They always have room, since nothing repeats them
-     * here.
+     * As {@link #accept}, for this node's own proposals. No capacity limit applies, since the
+     * leader never resends them to itself.
      */
     List<Long> acceptOwn(long ballot, List<Item> items, Effects<PaxosMessage> effects) {
         return accept(ballot, items, true, effects);
@@ -224,7 +229,7 @@ final class Acceptor implements Records.Replay {
                 continue;
             }
             if (slot == null || slot.ballot < ballot) {
-                if (!isOwn && isTooMuch(item)) {
+                if (!isOwn && exceedsCapacity(item)) {
                     continue;
                 }
                 fresh.add(item);
@@ -254,44 +259,47 @@ final class Acceptor implements Records.Replay {
         return accepted;
     }
 
-    /** An old leader's proposal may come after another value was chosen: it is ignored. */
+    /**
+     * Whether another value is already chosen in the slot. That happens with a late proposal of an
+     * old leader, which is ignored.
+     */
     private static boolean contradicts(Slot slot, Item item) {
         return slot.chosen && !slot.holds(item.value());
     }
 
     /**
-     * Whether there is no room for a value. A value that fills a hole always has room, since all
-     * slots above wait for it.
+     * Whether a value exceeds this node's capacity. A value that fills a hole is always taken,
+     * since all slots above wait for it.
      */
-    private boolean isTooMuch(Item item) {
+    private boolean exceedsCapacity(Item item) {
         return item.slot() > slots.newest() && (isFull() || isDiskBehind());
     }
 
-    /** Whether the largest permitted amount of values waits to be decided. */
+    /** Whether the undecided values exceed their size limit. */
     boolean isFull() {
         return slots.openBytes() > 4 * config.windowBytes();
     }
 
     /**
-     * Whether the largest permitted amount of values waits for the disk. Other nodes may have
-     * decided these values already, so no other limit applies.
+     * Whether the records that are not durable yet exceed their size limit. This needs its own
+     * limit, since other nodes may have decided their values already.
      */
     boolean isDiskBehind() {
         return unsyncedBytes > 4 * config.windowBytes();
     }
 
-    /** How many bytes wait, to be decided or for the disk. */
+    /** The backlog in bytes: undecided values or unsynced records, whichever is larger. */
     long waitingBytes() {
         return Math.max(slots.openBytes(), unsyncedBytes);
     }
 
     /**
-     * Keeps values that another node knows to be chosen.
+     * Stores values that another node knows to be chosen.
      *
      * @return whether any of them is new
      */
     boolean learn(List<Item> items, long decided, Effects<PaxosMessage> effects) {
-        boolean news = false;
+        boolean anyNew = false;
         List<Item> fresh = new ArrayList<>();
         for (Item item : items) {
             if (item.slot() <= decided) {
@@ -299,7 +307,7 @@ final class Acceptor implements Records.Replay {
             }
             Slot slot = slots.get(item.slot());
             if (slot != null && slot.holds(item.value())) {
-                news |= !slot.chosen;
+                anyNew |= !slot.chosen;
                 slot.chosen = true;
             } else {
                 check(
@@ -313,11 +321,11 @@ final class Acceptor implements Records.Replay {
                         item.slot(),
                         item.ballot());
                 fresh.add(item);
-                news = true;
+                anyNew = true;
             }
         }
         write(fresh, true, effects);
-        return news;
+        return anyNew;
     }
 
     private void write(List<Item> items, boolean chosen, Effects<PaxosMessage> effects) {
@@ -364,12 +372,13 @@ final class Acceptor implements Records.Replay {
     }
 
     /**
-     * The slots above {@code decided}, from {@code from} on, for a candidate.
+     * Builds the {@link Promise} for a candidate, which reports the slots above {@code decided},
+     * from {@code from} on.
      *
-     * @param inForce the configuration that governs the slot after {@code decided}
+     * @param inEffect the configuration that governs the slot after {@code decided}
      */
-    Promise report(long ballot, long from, long decided, Configuration inForce) {
-        check(ballot == promised, "promises only rise: asked by %d, not %d", ballot, promised);
+    Promise report(long ballot, long from, long decided, Configuration inEffect) {
+        check(ballot == promised, "promises only rise: reports to %d, not %d", ballot, promised);
         check(decided >= trimmed, "no gaps: reports above %d, kept above %d", decided, trimmed);
         List<Report> reports = new ArrayList<>();
         long next = 0;
@@ -380,14 +389,14 @@ final class Acceptor implements Records.Replay {
             }
             reports.add(reportOf(slot));
         }
-        boolean isInitial = inForce.version() == 0;
+        boolean isInitial = inEffect.version() == 0;
         return new Promise(
                 ballot,
                 from,
                 next,
                 decided,
-                inForce.version(),
-                isInitial ? Bytes.EMPTY : inForce.payload(),
+                inEffect.version(),
+                isInitial ? Bytes.EMPTY : inEffect.payload(),
                 reports);
     }
 
@@ -405,9 +414,10 @@ final class Acceptor implements Records.Replay {
     }
 
     /**
-     * Drops all slots up to {@code upTo}; their records can be released then.
+     * Drops all slots up to {@code upTo}, and writes a checkpoint, so that their records can be
+     * released.
      *
-     * @param decided up to here all slots are decided, and have their chosen values
+     * @param decided all slots up to this one are decided, and hold their chosen values
      */
     void trim(long upTo, long decided, Effects<PaxosMessage> effects) {
         trimTo(upTo);
@@ -428,7 +438,7 @@ final class Acceptor implements Records.Replay {
         effects.release(needed);
     }
 
-    /** Has the records of decided slots read. */
+    /** Requests a disk read of the records of decided slots. */
     void load(long firstLsn, long lastLsn, Effects<PaxosMessage> effects) {
         check(
                 firstLsn >= releasedLsn,

@@ -5,12 +5,12 @@ import static io.quorate.runtime.Invariant.check;
 import io.quorate.api.NodeId;
 
 /**
- * Attempts to lead, as numbers: the round in the upper 47 bits, the candidate in the lower 16. So
- * no two nodes ever have the same ballot, and one comparison orders them.
+ * Ballot numbers, packed into a long: the round in the upper 47 bits, and the proposer's node ID in
+ * the lower 16. So no two nodes ever use the same ballot, and one comparison orders ballots.
  */
 public final class Ballot {
 
-    /** Below all ballots. */
+    /** No ballot. It is lower than all ballots. */
     public static final long NONE = 0;
 
     private static final int NODE_BITS = 16;
@@ -36,17 +36,17 @@ public final class Ballot {
         return ballot >>> NODE_BITS;
     }
 
-    /** Whose ballot it is. */
+    /** The node that owns the ballot. */
     static NodeId node(long ballot) {
         return NodeId.of((int) (ballot & NodeId.MAX));
     }
 
-    /** Whether a number from outside is a ballot, or {@link #NONE}. */
+    /** Whether a number received from a peer is a ballot or {@link #NONE}. */
     public static boolean isValid(long ballot) {
         return ballot == NONE || (round(ballot) > 0 && ballot > 0 && (ballot & NodeId.MAX) != 0);
     }
 
-    /** Round and node, for people. */
+    /** The ballot as {@code round.node}, for messages. */
     static String text(long ballot) {
         return ballot == NONE ? "none" : round(ballot) + "." + (ballot & NodeId.MAX);
     }

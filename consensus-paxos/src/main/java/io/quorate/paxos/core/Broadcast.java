@@ -8,8 +8,8 @@ import io.quorate.runtime.Effects;
 import java.util.List;
 
 /**
- * The messages of a leader to all others. Each has a unique number, so an answer proves that its
- * sender followed this leader after the message had left.
+ * Sends the leader's {@link Accept} messages to all other members. Each has a sequence number, so a
+ * reply proves that its sender still followed this leader after the message was sent.
  */
 final class Broadcast {
 
@@ -18,10 +18,10 @@ final class Broadcast {
     private final int batchBytes;
     private final Peers peers;
     private long seq;
-    private long told;
+    private long announced;
 
     /**
-     * @param base the slots up to here are not proposed in this ballot
+     * @param base the slots up to this one are not proposed in this ballot
      */
     Broadcast(long ballot, long base, int batchBytes, Peers peers) {
         this.ballot = ballot;
@@ -30,32 +30,35 @@ final class Broadcast {
         this.peers = peers;
     }
 
-    /** There are new members, which have had no message yet. */
+    /**
+     * Called when a configuration takes effect. Its new members have not been sent the commit
+     * position yet.
+     */
     void begin() {
-        told = -1;
+        announced = -1;
     }
 
-    /** The number of the newest message. */
+    /** The sequence number of the newest message. */
     long seq() {
         return seq;
     }
 
-    /** The number of the first message that leaves from now on. */
+    /** The sequence number of the next message. */
     long nextSeq() {
         return seq + 1;
     }
 
-    /** Whether a message to all members has said that all slots up to here are chosen. */
-    boolean hasTold(long committed) {
-        return told >= committed;
+    /** Whether all members have been sent a commit position of at least {@code committed}. */
+    boolean hasAnnounced(long committed) {
+        return announced >= committed;
     }
 
-    /** Sends no values, only how far all slots are chosen. */
+    /** Sends a heartbeat: no values, only the position up to which all slots are chosen. */
     void send(long committed, Effects<PaxosMessage> effects) {
         sendBatch(List.of(), committed, effects);
     }
 
-    /** Sends values, and notes with which message each. */
+    /** Sends values in batches, and records in {@code flights} which message carried each. */
     void send(List<Item> items, long committed, Flights flights, Effects<PaxosMessage> effects) {
         int first = 0;
         while (first < items.size()) {
@@ -68,9 +71,13 @@ final class Broadcast {
     }
 
     private void sendBatch(List<Item> items, long committed, Effects<PaxosMessage> effects) {
-        check(committed >= told, "chosen values stay: up to %d, told %d", committed, told);
+        check(
+                committed >= announced,
+                "chosen values stay: up to %d, announced %d",
+                committed,
+                announced);
         seq++;
-        told = committed;
+        announced = committed;
         Accept accept = accept(items, committed);
         for (NodeId peer : peers.ids()) {
             effects.send(peer, accept);
@@ -83,7 +90,7 @@ final class Broadcast {
         return new Accept(ballot, seq, base, committed, items);
     }
 
-    /** Sends values to one peer, not for the first time. */
+    /** Resends values to one peer. */
     void sendAgain(NodeId peer, List<Item> items, long committed, Effects<PaxosMessage> effects) {
         int first = 0;
         while (first < items.size()) {

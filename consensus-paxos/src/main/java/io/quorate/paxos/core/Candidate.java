@@ -15,11 +15,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One attempt to lead under one configuration: its promises, the slots that they report, and the
- * values that are still missing.
+ * The state of phase 1 for one ballot and one configuration: the promises received, the slots that
+ * they report, and the values that still have to be fetched.
  *
- * <p>Invariant: each attempt has a new ballot, which its node promised durably before it asked any
- * voter.
+ * <p>Invariant: each attempt has a new ballot, which its node promised durably before it sent any
+ * {@link Prepare}.
  *
  * <p>Invariant: a voter counts only when it has reported all requested slots.
  *
@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 final class Candidate {
 
     /**
-     * The best report of a slot, the nodes that have the value, and the highest ballot of all its
-     * reports.
+     * What is known about one slot: its best report (a chosen one, or else that of the highest
+     * ballot), the nodes that have that value, and the highest ballot of all its reports.
      */
     private static final class Best {
         private Report report;
@@ -58,8 +58,9 @@ final class Candidate {
     private int ticks;
 
     /**
-     * @param base all slots up to here are decided; voters report those above
-     * @param released the ballot whose leader requested this attempt, or {@link Ballot#NONE}
+     * @param base all slots up to this one are decided; voters report the slots above it
+     * @param released the ballot of the leader that is transferring leadership to this node, or
+     *     {@link Ballot#NONE}
      * @param configuration the configuration that governs the slots above, as far as this node
      *     knows
      */
@@ -103,7 +104,7 @@ final class Candidate {
 
     /**
      * The newest configuration that any voter knows to be decided. If it differs from this
-     * attempt's own, a new attempt must be made under it.
+     * attempt's own, phase 1 must restart under it.
      */
     Configuration newest() {
         return newest;
@@ -113,12 +114,16 @@ final class Candidate {
         return ++ticks;
     }
 
-    /** Asks all voters whose report is not complete for the next part. */
-    void ask(boolean onceDurable, Effects<PaxosMessage> effects) {
-        expected.forEach((voter, next) -> ask(voter, next, onceDurable, effects));
+    /**
+     * Sends a {@link Prepare} for the next part of the report to each voter whose promise is
+     * incomplete.
+     */
+    void sendPrepare(boolean onceDurable, Effects<PaxosMessage> effects) {
+        expected.forEach((voter, next) -> sendPrepare(voter, next, onceDurable, effects));
     }
 
-    private void ask(NodeId voter, long next, boolean onceDurable, Effects<PaxosMessage> effects) {
+    private void sendPrepare(
+            NodeId voter, long next, boolean onceDurable, Effects<PaxosMessage> effects) {
         if ((promisedMask & quorums.bit(voter)) == 0) {
             if (onceDurable) {
                 effects.sendWhenDurable(voter, new Prepare(ballot, next, released));
@@ -145,7 +150,7 @@ final class Candidate {
             promisedMask |= quorums.bit(voter);
         } else if (promise.next() > next) {
             expected.put(voter, promise.next());
-            ask(voter, promise.next(), false, effects);
+            sendPrepare(voter, promise.next(), false, effects);
         }
     }
 
@@ -186,7 +191,10 @@ final class Candidate {
         return prepared;
     }
 
-    /** Whether a prepare quorum has promised now. From then on further promises change nothing. */
+    /**
+     * Completes the collection of promises if a prepare quorum has promised, and returns whether
+     * this call did so. Later promises are ignored.
+     */
     boolean prepareIfPromised(Acceptor acceptor, long decided) {
         long own = acceptor.isDurable(promiseLsn) ? quorums.bit(self) : 0;
         if (prepared || !quorums.canPrepare(promisedMask | own)) {
@@ -199,12 +207,12 @@ final class Candidate {
         return true;
     }
 
-    /** The slots up to here are decided, and must not be proposed again. */
+    /** The slots up to this one are decided, and must not be proposed again. */
     long base() {
         return base;
     }
 
-    /** Takes a requested value. */
+    /** Adds a value that was fetched from a voter. */
     void add(Item item) {
         Best best = reported.get(item.slot());
         if (best != null
@@ -214,7 +222,7 @@ final class Candidate {
         }
     }
 
-    /** The missing values, by the node that has them. */
+    /** The values that still have to be fetched, grouped by a node that has them. */
     Map<NodeId, List<Wanted>> missing(Acceptor acceptor) {
         Map<NodeId, List<Wanted>> missing = new TreeMap<>();
         for (Map.Entry<Long, Best> entry : reported.tailMap(base, false).entrySet()) {
@@ -243,8 +251,8 @@ final class Candidate {
     }
 
     /**
-     * The values to propose above the base, slot by slot; none may be missing any more. The list
-     * ends with the first configuration, since that governs the slots behind it.
+     * The values to propose above the base, slot by slot; all of them must have been fetched. The
+     * list ends with the first configuration, since that governs the later slots.
      */
     List<Value> plan(Acceptor acceptor) {
         check(prepared, "prepared before proposing: ballot %d, base %d", ballot, base);
@@ -258,7 +266,7 @@ final class Candidate {
                     slot,
                     ballot);
             boolean changesMembers =
-                    value != null && value.kind() == Value.Kind.CONFIGURATION && !isPassed(slot);
+                    value != null && value.kind() == Value.Kind.CONFIGURATION && !wasSkipped(slot);
             if (value == null || (value.kind() == Value.Kind.CONFIGURATION && !changesMembers)) {
                 value = Value.NOOP;
             }
@@ -272,9 +280,10 @@ final class Candidate {
 
     /**
      * Whether a later leader of the same configuration has ignored the configuration in a slot.
-     * Then that was not chosen: if it had been, that leader would have proposed nothing above.
+     * That proves that it was not chosen: otherwise that leader would have proposed nothing in
+     * higher slots.
      */
-    private boolean isPassed(long slot) {
+    private boolean wasSkipped(long slot) {
         Best best = reported.get(slot);
         if (best == null || best.report.chosen()) {
             return false;

@@ -17,13 +17,13 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks other nodes for chosen values that this node has missed, and sends them values that they
- * lack.
+ * Fetches chosen values that this node has missed from other nodes, and serves the same to them. It
+ * also takes, installs and offers snapshots.
  */
 final class CatchUp {
 
-    /** How long a slot may be missing before this node asks for it. */
-    private static final int PATIENCE_TICKS = 2;
+    /** How many ticks a slot may be missing before this node requests it. */
+    private static final int REQUEST_DELAY_TICKS = 2;
 
     private final PaxosConfig config;
     private final Acceptor acceptor;
@@ -43,7 +43,7 @@ final class CatchUp {
     private boolean releaseAfterLoad;
 
     private long snapshotPosition;
-    private long snapshotAskedAt;
+    private long snapshotRequestedAt;
 
     CatchUp(NodeState node, SplittableRandom random) {
         this.config = node.config();
@@ -56,8 +56,8 @@ final class CatchUp {
         this.nextPeer = others == 0 ? 0 : random.nextInt(others);
     }
 
-    /** A snapshot was restored, taken or installed. It may be older than the newest one. */
-    void note(SnapshotInfo snapshot) {
+    /** Records a snapshot that was restored, taken or installed, unless a newer one is known. */
+    void track(SnapshotInfo snapshot) {
         if (snapshot.position() > snapshotPosition) {
             snapshotPosition = snapshot.position();
             interval.follow(snapshot);
@@ -72,7 +72,7 @@ final class CatchUp {
         return installingFrom != null;
     }
 
-    // ---- asking ----
+    // ---- fetching ----
 
     void tick(Effects<PaxosMessage> effects) {
         if (installingFrom != null && --installingTicks <= 0) {
@@ -81,29 +81,29 @@ final class CatchUp {
         List<NodeId> others = configurations.others(self);
         if (!lacks(learner.firstMissing()) || others.isEmpty()) {
             quietTicks = 0;
-        } else if (++quietTicks > PATIENCE_TICKS) {
+        } else if (++quietTicks > REQUEST_DELAY_TICKS) {
             nextPeer = (nextPeer + 1) % others.size();
-            ask(others.get(nextPeer), effects);
+            requestMissing(others.get(nextPeer), effects);
         }
     }
 
-    boolean isUnderWay() {
+    boolean isInProgress() {
         return installingFrom != null || lacks(learner.firstMissing());
     }
 
     /**
-     * Whether to ask for a slot: not during the installation of a snapshot, nor while too many
-     * values wait already.
+     * Whether to request the slots from {@code first} on. This node requests none while it installs
+     * a snapshot, or while its backlog is too large.
      */
     private boolean lacks(long first) {
-        boolean room = !acceptor.isFull() || first == learner.decided() + 1;
+        boolean hasCapacity = !acceptor.isFull() || first == learner.decided() + 1;
         return first <= learner.known()
                 && installingFrom == null
-                && room
+                && hasCapacity
                 && !acceptor.isDiskBehind();
     }
 
-    private void ask(NodeId peer, Effects<PaxosMessage> effects) {
+    private void requestMissing(NodeId peer, Effects<PaxosMessage> effects) {
         long first = learner.firstMissing();
         quietTicks = 0;
         if (lacks(first)) {
@@ -112,12 +112,12 @@ final class CatchUp {
     }
 
     void onLearned(NodeId from, Learned learned, Effects<PaxosMessage> effects) {
-        configurations.hear(learned.items(), effects);
-        learner.heardOf(learned.decided());
-        boolean news = acceptor.learn(learned.items(), learner.decided(), effects);
+        configurations.registerMembers(learned.items(), effects);
+        learner.observeDecided(learned.decided());
+        boolean anyNew = acceptor.learn(learned.items(), learner.decided(), effects);
         learner.advance(effects);
-        if (news && learner.firstMissing() <= learned.decided()) {
-            ask(from, effects);
+        if (anyNew && learner.firstMissing() <= learned.decided()) {
+            requestMissing(from, effects);
         }
     }
 
@@ -142,7 +142,7 @@ final class CatchUp {
     void onSnapshotInstalled(SnapshotInfo snapshot, Effects<PaxosMessage> effects) {
         long position = snapshot.position();
         installingFrom = null;
-        note(snapshot);
+        track(snapshot);
         if (position > learner.decided()) {
             long promised = acceptor.promised();
             long newest = acceptor.slots().newest();
@@ -164,7 +164,7 @@ final class CatchUp {
         }
     }
 
-    // ---- giving ----
+    // ---- serving ----
 
     void onLearn(NodeId from, Learn learn, Effects<PaxosMessage> effects) {
         if (learn.first() <= acceptor.trimmed()) {
@@ -246,9 +246,9 @@ final class CatchUp {
     // ---- this node's own snapshots ----
 
     void onApplied(Effects<PaxosMessage> effects) {
-        long last = Math.max(snapshotPosition, snapshotAskedAt);
+        long last = Math.max(snapshotPosition, snapshotRequestedAt);
         if (interval.isOver(learner.applied() - last)) {
-            snapshotAskedAt = learner.applied();
+            snapshotRequestedAt = learner.applied();
             effects.takeSnapshot();
         }
     }
@@ -257,7 +257,7 @@ final class CatchUp {
         long position = snapshot.position();
         long applied = learner.applied();
         check(position <= applied, "applied in order: snapshot %d, applied %d", position, applied);
-        note(snapshot);
+        track(snapshot);
         long least = Math.max(acceptor.trimmed(), position - config.keptSlots());
         long upTo = LogTail.lastDropped(position, least, this::bytesAt);
         acceptor.trim(upTo, learner.decided(), effects);
@@ -270,7 +270,10 @@ final class CatchUp {
         return slot == null ? 0 : slot.size;
     }
 
-    /** Records stay until they are read, if another node needs them. */
+    /**
+     * Releases the records that no slot needs. If a disk read for another node is in progress, the
+     * release waits for it.
+     */
     private void release(Effects<PaxosMessage> effects) {
         releaseAfterLoad = loadingFor != null;
         if (!releaseAfterLoad) {

@@ -29,7 +29,10 @@ public record Configuration(Membership membership, long previous, Quorums quorum
     /** The largest {@link #payload}. */
     static final int BYTES_MAX = 1 << 18;
 
-    /** Gives the kind of quorums for voters, as in the settings. */
+    /**
+     * Chooses the quorum specification for a set of voters, in the syntax of the {@code quorum}
+     * setting.
+     */
     @FunctionalInterface
     public interface QuorumRule {
         String among(List<NodeId> voters);
@@ -42,10 +45,10 @@ public record Configuration(Membership membership, long previous, Quorums quorum
     }
 
     /**
-     * These members with their quorums.
+     * Creates a configuration.
      *
-     * @throws IllegalArgumentException if they cannot be members together, or the quorums do not
-     *     fit them
+     * @throws IllegalArgumentException if the members contradict each other or are too many, or the
+     *     quorums do not fit them
      */
     public static Configuration of(
             long version, long previous, List<Member> members, String quorum) {
@@ -65,7 +68,7 @@ public record Configuration(Membership membership, long previous, Quorums quorum
         return membership.version();
     }
 
-    /** In order of their ids. */
+    /** The members, ordered by ID. */
     List<Member> members() {
         return membership.members();
     }
@@ -78,7 +81,7 @@ public record Configuration(Membership membership, long previous, Quorums quorum
         return membership.contains(node);
     }
 
-    /** The voters among {@code nodes}, as a set for {@link #quorums}. */
+    /** The voters among {@code nodes}, as a bit mask for {@link #quorums}. */
     long mask(Set<NodeId> nodes) {
         long mask = 0;
         for (NodeId node : nodes) {
@@ -87,7 +90,10 @@ public record Configuration(Membership membership, long previous, Quorums quorum
         return mask;
     }
 
-    /** All but the version, which is the slot around it. */
+    /**
+     * Encodes everything but the version, which is the number of the slot that holds the
+     * configuration.
+     */
     public Bytes payload() {
         byte[] quorum = utf8(quorums.name());
         int size = Long.BYTES + Short.BYTES + quorum.length + Integer.BYTES;
@@ -166,7 +172,7 @@ public record Configuration(Membership membership, long previous, Quorums quorum
         return new String(bytes, StandardCharsets.UTF_8);
     }
 
-    /** For people. */
+    /** A human-readable description. */
     String text() {
         StringBuilder text = new StringBuilder("voters ").append(quorums.voters());
         List<NodeId> learners = membership.learners();

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The configurations that this node knows to be decided, by their slots, and all members that it
- * has ever heard of.
+ * has ever seen in a configuration.
  *
  * <p>Invariant: which configuration governs a slot follows from the decided slots before it, and
  * from nothing else.
@@ -25,10 +25,10 @@ import org.jspecify.annotations.Nullable;
 final class Configurations {
 
     private final TreeMap<Long, Configuration> decided = new TreeMap<>();
-    private final Map<NodeId, Member> heardOf = new TreeMap<>();
+    private final Map<NodeId, Member> seen = new TreeMap<>();
 
     Configurations(Configuration initial) {
-        heard(initial);
+        addMembers(initial);
         decided.put(initial.version(), initial);
     }
 
@@ -43,7 +43,7 @@ final class Configurations {
         return entry == null ? decided.firstEntry().getValue() : entry.getValue();
     }
 
-    /** A configuration is decided, in the slot that is its version. */
+    /** Adds a configuration that was decided. Its version is its slot. */
     void decide(Configuration next) {
         long before = current().version();
         check(
@@ -56,19 +56,21 @@ final class Configurations {
                 "no members skipped: slot %d after %d",
                 next.version(),
                 before);
-        heard(next);
+        addMembers(next);
         decided.put(next.version(), next);
     }
 
-    /** This one came with a snapshot, and governs the slot after {@code position}. */
-    void startAt(Configuration inForce, long position) {
-        long version = inForce.version();
+    /**
+     * Starts from the configuration of a snapshot, which governs the slot after {@code position}.
+     */
+    void startAt(Configuration inEffect, long position) {
+        long version = inEffect.version();
         long before = current().version();
         check(version <= position, "no members skipped: slot %d at %d", version, position);
         check(version >= before, "no members skipped: slot %d after %d", version, before);
-        heard(inForce);
-        decided.headMap(inForce.version(), true).clear();
-        decided.put(inForce.version(), inForce);
+        addMembers(inEffect);
+        decided.headMap(inEffect.version(), true).clear();
+        decided.put(inEffect.version(), inEffect);
     }
 
     /** Forgets the configurations that govern no slot above {@code position}. */
@@ -77,62 +79,64 @@ final class Configurations {
     }
 
     /**
-     * Notes the addresses of members that may come into force.
+     * Records the addresses of the members of a configuration that may take effect.
      *
      * @return whether any of them is new
      */
-    boolean heard(Configuration possible) {
-        boolean news = false;
+    boolean addMembers(Configuration possible) {
+        boolean anyNew = false;
         for (Member member : possible.members()) {
-            news |= !member.equals(heardOf.put(member.id(), member));
+            anyNew |= !member.equals(seen.put(member.id(), member));
         }
-        return news;
+        return anyNew;
     }
 
-    /** As {@link #heard(Configuration)}, if a value is about members. */
-    boolean heard(long slot, @Nullable Value value) {
+    /** As {@link #addMembers(Configuration)}, if the value is a configuration. */
+    boolean addMembers(long slot, @Nullable Value value) {
         return value != null
                 && value.kind() == Value.Kind.CONFIGURATION
-                && heard(Configuration.decode(slot, value.payload()));
+                && addMembers(Configuration.decode(slot, value.payload()));
     }
 
-    /** Takes note of members, and lets them be reached. */
-    void hear(Configuration possible, Effects<PaxosMessage> effects) {
-        if (heard(possible)) {
+    /** Records the members of a configuration, and passes any new addresses to the host. */
+    void registerMembers(Configuration possible, Effects<PaxosMessage> effects) {
+        if (addMembers(possible)) {
             effects.membership(reachable());
         }
     }
 
-    /** Takes note of the members in values, whether they will ever be in force or not. */
-    void hear(List<Item> items, Effects<PaxosMessage> effects) {
-        boolean news = false;
+    /**
+     * The same for all configurations among the items, whether or not they will ever take effect.
+     */
+    void registerMembers(List<Item> items, Effects<PaxosMessage> effects) {
+        boolean anyNew = false;
         for (Item item : items) {
-            news |= heard(item.slot(), item.value());
+            anyNew |= addMembers(item.slot(), item.value());
         }
-        if (news) {
+        if (anyNew) {
             effects.membership(reachable());
         }
     }
 
-    /** A member, in force or not. */
+    /** A member of any configuration that this node has seen. */
     Optional<Member> member(NodeId id) {
-        return Optional.ofNullable(heardOf.get(id));
+        return Optional.ofNullable(seen.get(id));
     }
 
-    /** All other nodes that this one has ever heard of. */
+    /** All other nodes in the configurations that this node has seen. */
     List<NodeId> others(NodeId self) {
-        List<NodeId> others = new ArrayList<>(heardOf.keySet());
+        List<NodeId> others = new ArrayList<>(seen.keySet());
         others.remove(self);
         return others;
     }
 
     /**
-     * The members in force, and all other members that this node has heard of, unless another
-     * member has their address: a node that is behind must be able to ask the old members.
+     * The current members, plus all other known members whose address no current member uses. A
+     * node that is behind must be able to fetch values from former members.
      */
     Membership reachable() {
         List<Member> all = new ArrayList<>(current().members());
-        for (Member other : heardOf.values()) {
+        for (Member other : seen.values()) {
             boolean free = true;
             for (Member member : all) {
                 free &= !member.id().equals(other.id());
@@ -147,11 +151,11 @@ final class Configurations {
 
     /** The header of a snapshot at {@code position}. */
     Bytes header(long position) {
-        Configuration inForce = after(position);
-        long since = inForce.version();
+        Configuration inEffect = after(position);
+        long since = inEffect.version();
         check(since <= position, "no members skipped: slot %d at %d", since, position);
-        byte[] version = ByteBuffer.allocate(Long.BYTES).putLong(inForce.version()).array();
-        return Bytes.wrap(version).concat(inForce.payload());
+        byte[] version = ByteBuffer.allocate(Long.BYTES).putLong(inEffect.version()).array();
+        return Bytes.wrap(version).concat(inEffect.payload());
     }
 
     /**

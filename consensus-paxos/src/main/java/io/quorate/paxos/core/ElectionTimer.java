@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * When this node tries to lead: after an election timeout without a leader, and only if a prepare
- * quorum answers a probe that it would support it.
+ * Decides when this node starts phase 1: after an election timeout without a leader, and only if a
+ * prepare quorum grants its {@link Probe}, which works like Raft's pre-vote.
  */
 final class ElectionTimer {
 
-    private static final int CALLS_MAX_LOG2 = 8;
+    private static final int BACK_OFF_LOG2_MAX = 8;
 
     private final NodeState node;
     private final PaxosConfig config;
@@ -25,7 +25,7 @@ final class ElectionTimer {
     private final SplittableRandom random;
 
     private long electionAt;
-    private int calls;
+    private int announcements;
     private long highestSeen;
     private long probing;
     private Configuration probed;
@@ -51,17 +51,17 @@ final class ElectionTimer {
         return probed.quorums().missing(probeGrants);
     }
 
-    /** Another node has seen this ballot. */
-    void heardOf(long ballot) {
+    /** Records a ballot that another node has used or promised. */
+    void observeBallot(long ballot) {
         highestSeen = Math.max(highestSeen, ballot);
     }
 
-    /** A ballot of this node's own, above all that it has heard of. */
+    /** A ballot of this node's own, above all ballots that it has seen. */
     long nextBallot() {
         return Ballot.after(Math.max(highestSeen, node.acceptor().promised()), node.self());
     }
 
-    /** How many of the next ticks do nothing here, if no message comes. */
+    /** How many of the next ticks do nothing here if no message arrives. */
     long quietTicks() {
         long end = probing == Ballot.NONE ? electionAt : probeEndsAt;
         long most = 2L * config.heartbeatTicks();
@@ -69,9 +69,9 @@ final class ElectionTimer {
     }
 
     /**
-     * Time passes while this node neither leads nor prepares.
+     * Handles a tick while this node neither leads nor prepares.
      *
-     * @return whether it has the support to prepare now
+     * @return whether this node may start phase 1 now
      */
     boolean onTick(Effects<PaxosMessage> effects) {
         if (probing != Ballot.NONE) {
@@ -80,7 +80,7 @@ final class ElectionTimer {
             }
         } else if (clock.now() >= electionAt) {
             if (!node.isVoter() || !Priority.mayLead(config.priority())) {
-                callVoters(effects);
+                announcePosition(effects);
             } else if (support.isAllowed(node.self(), Ballot.NONE)) {
                 probe(effects);
                 return isSupported();
@@ -120,13 +120,13 @@ final class ElectionTimer {
     }
 
     /**
-     * Counts a grant.
+     * Counts the reply to a probe.
      *
-     * @return whether this node has the support to prepare now
+     * @return whether this node may start phase 1 now
      */
     boolean onProbeReply(NodeId from, ProbeReply reply) {
-        heardOf(reply.promised());
-        node.learner().heardOf(reply.decided());
+        observeBallot(reply.promised());
+        node.learner().observeDecided(reply.decided());
         if (probing == Ballot.NONE || reply.ballot() != probing || !reply.granted()) {
             return false;
         }
@@ -135,33 +135,33 @@ final class ElectionTimer {
     }
 
     /**
-     * A node that may not lead and hears no leader may be the only one that knows the newest
-     * voters. It sends them its position, at growing intervals.
+     * Sends this node's decided position to the voters, with exponential back-off. A node that may
+     * not lead and has no leader may be the only one that knows the newest configuration.
      */
-    private void callVoters(Effects<PaxosMessage> effects) {
+    private void announcePosition(Effects<PaxosMessage> effects) {
         for (NodeId voter : node.configurations().current().quorums().voters()) {
             if (!voter.equals(node.self())) {
                 effects.send(voter, new Learned(List.of(), node.learner().decided()));
             }
         }
-        calls = Math.min(calls + 1, CALLS_MAX_LOG2);
-        electionAt = clock.now() + ((long) config.electionTicks() << calls);
+        announcements = Math.min(announcements + 1, BACK_OFF_LOG2_MAX);
+        electionAt = clock.now() + ((long) config.electionTicks() << announcements);
     }
 
     /**
-     * Ends a probe, and waits for a leader: for a random time, so that nodes rarely try at the same
-     * moment; a lower priority makes it longer.
+     * Ends any probe, and restarts the election timeout. The timeout is random, so that nodes
+     * rarely campaign at the same moment, and longer for a lower priority.
      */
     void restart() {
         probing = Ballot.NONE;
-        calls = 0;
+        announcements = 0;
         long drawn = (long) config.electionTicks() + random.nextInt(config.electionTicks() + 1);
         electionAt = clock.now() + Priority.electionTicks(drawn, config.priority());
     }
 
     /**
-     * The ticks to wait for signs of a rival; random, so that two leaders rarely act at the same
-     * moment.
+     * Draws the ticks that a leader waits for a rival before it prepares again. The delay is
+     * random, so that two leaders rarely act at the same moment.
      */
     long drawPause() {
         int half = Math.max(1, config.electionTicks() / 2);

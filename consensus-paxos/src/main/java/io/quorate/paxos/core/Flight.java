@@ -5,15 +5,15 @@ final class Flight {
 
     final Item item;
 
-    /** The voters that have it durable, as a mask of {@link Quorums}. */
+    /** The voters that have durably accepted it, as a bit mask of {@link Quorums}. */
     long acceptedBy;
 
     boolean chosen;
 
-    /** The tick in which it was sent last. */
+    /** The tick at which it was last sent. */
     long sentAt;
 
-    /** The number of the message it was sent with first; 0 if it was not sent. */
+    /** The sequence number of the first message that carried it; 0 if it was not sent yet. */
     long seq;
 
     Flight(Item item, long now) {

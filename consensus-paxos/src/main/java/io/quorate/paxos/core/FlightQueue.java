@@ -6,10 +6,10 @@ import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Flights of consecutive slots, added at one end and removed at the other. */
+/** A queue of the proposals in flight, which have consecutive slots. */
 final class FlightQueue {
 
-    /** The flight of slot s is at s modulo the length, a power of two. */
+    /** A ring buffer, indexed by the slot modulo its length, which is a power of two. */
     private @Nullable Flight[] ring = new Flight[64];
 
     private long first = 1;
@@ -20,7 +20,7 @@ final class FlightQueue {
         return first;
     }
 
-    /** The slot behind the newest flight. */
+    /** The slot after that of the newest flight. */
     long end() {
         return end;
     }
@@ -29,13 +29,13 @@ final class FlightQueue {
         return first == end;
     }
 
-    /** The next flight is that of {@code slot}. Only while the queue is empty. */
+    /** Sets the slot of the next flight. The queue must be empty. */
     void startAt(long slot) {
         first = slot;
         end = slot;
     }
 
-    /** The flight of a slot; null if it is not among these. */
+    /** The flight of a slot; null if it is not in the queue. */
     @Nullable Flight get(long slot) {
         return slot >= first && slot < end ? ring[indexOf(slot)] : null;
     }

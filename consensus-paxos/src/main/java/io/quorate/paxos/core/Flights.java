@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The open proposals of a leader, with the voters that have accepted each. A proposal leaves when
- * it is chosen and all earlier ones are too.
+ * The leader's proposals in flight, each with the voters that have accepted it. A proposal is
+ * removed once it and all earlier ones are chosen.
  *
  * <p>Invariant: a slot is chosen when it is durable on an accept quorum in this ballot; each slot
  * is counted separately.
@@ -49,7 +49,7 @@ final class Flights {
         holes.clear();
     }
 
-    /** All slots up to here are chosen. */
+    /** The commit position: all slots up to this one are chosen. */
     long committed() {
         return open.first() - 1;
     }
@@ -58,7 +58,7 @@ final class Flights {
         return open.isEmpty();
     }
 
-    /** Bytes of the values that are open. */
+    /** The size of the values in flight. */
     long bytes() {
         return bytes;
     }
@@ -70,7 +70,7 @@ final class Flights {
         bytes += item.value().size();
     }
 
-    /** These items were sent to all members, in the message with this number. */
+    /** Records that the items were sent to all members in the message with this sequence number. */
     void sent(List<Item> items, long seq) {
         for (Item item : items) {
             Flight flight = open.get(item.slot());
@@ -83,17 +83,18 @@ final class Flights {
     }
 
     /**
-     * The values that a voter lacks, as its answer to a newer message shows, up to a number of
-     * bytes. They count as sent now, behind the message {@code seq}.
+     * The values to resend to a voter, up to a number of bytes: those that it has evidently missed,
+     * since it has replied to a newer message. They are recorded as resent now, after the message
+     * {@code seq}.
      */
-    List<Item> shownBy(NodeId voter, Accepted answer, long seq, long now, long bytesMax) {
+    List<Item> missedBy(NodeId voter, Accepted reply, long seq, long now, long bytesMax) {
         long bit = quorums.bit(voter);
-        if (bit == 0 || answer.ranges().isEmpty()) {
+        if (bit == 0 || reply.ranges().isEmpty()) {
             return List.of();
         }
         Holes found = holes.computeIfAbsent(voter, id -> new Holes());
-        found.heard(answer);
-        for (long slot = Math.max(open.first(), found.lookedUpTo() + 1);
+        found.onAccepted(reply);
+        for (long slot = Math.max(open.first(), found.checkedUpTo() + 1);
                 slot < open.end();
                 slot++) {
             Flight flight = open.at(slot);
@@ -101,7 +102,7 @@ final class Flights {
                 break;
             }
             boolean isMissing = !flight.chosen && (flight.acceptedBy & bit) == 0;
-            found.look(slot, flight.seq, isMissing);
+            found.check(slot, flight.seq, isMissing);
         }
         return sendAgain(found, seq, now, bytesMax);
     }
@@ -124,15 +125,15 @@ final class Flights {
     }
 
     /**
-     * The values that each peer has not accepted for {@code patience} ticks, up to a number of
-     * bytes. They count as sent now.
+     * The values to resend to each peer, up to a number of bytes: those that it has not accepted
+     * within {@code timeoutTicks}. They are recorded as resent now.
      */
-    Map<NodeId, List<Item>> overdue(Set<NodeId> peers, long now, int patience, long bytesMax) {
+    Map<NodeId, List<Item>> overdue(Set<NodeId> peers, long now, int timeoutTicks, long bytesMax) {
         Map<NodeId, List<Item>> holes = new TreeMap<>();
         Map<NodeId, Long> sizes = new TreeMap<>();
         for (long slot = open.first(); slot < open.end(); slot++) {
             Flight flight = open.at(slot);
-            if (flight.chosen || now - flight.sentAt < patience) {
+            if (flight.chosen || now - flight.sentAt < timeoutTicks) {
                 continue;
             }
             for (NodeId peer : peers) {
@@ -147,7 +148,10 @@ final class Flights {
         return holes;
     }
 
-    /** Learners send no acceptances. */
+    /**
+     * Whether a peer may lack a value. That is always so for a learner, whose acceptances are not
+     * counted.
+     */
     private boolean lacks(NodeId peer, Flight flight) {
         long bit = quorums.bit(peer);
         return bit == 0 || (flight.acceptedBy & bit) == 0;
@@ -168,14 +172,17 @@ final class Flights {
         commit();
     }
 
-    /** This node accepts these slots. Its acceptance counts when the record is durable. */
+    /**
+     * Records this node's own acceptance of the slots. It counts once the record {@code lsn} is
+     * durable.
+     */
     void acceptedHere(List<Long> slots, long lsn) {
         long before = ownVotes.isEmpty() ? 0 : ownVotes.getLast().lsn();
         check(lsn >= before, "durable before said: record %d after %d", lsn, before);
         ownVotes.addLast(new OwnVotes(lsn, slots));
     }
 
-    /** Counts this node's own values, as far as they are durable. */
+    /** Counts this node's own acceptances that have become durable. */
     void countOwn(Acceptor acceptor) {
         while (!ownVotes.isEmpty() && acceptor.isDurable(ownVotes.getFirst().lsn())) {
             for (long slot : ownVotes.removeFirst().slots()) {
@@ -214,7 +221,7 @@ final class Flights {
     }
 
     /**
-     * Takes note of slots that this node has learned from others.
+     * Marks the proposals as chosen that this node has learned from other nodes.
      *
      * @return false if another value was chosen than this leader proposed: a later leader exists
      */

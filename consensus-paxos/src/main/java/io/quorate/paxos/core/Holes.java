@@ -10,32 +10,39 @@ import java.util.TreeMap;
 /**
  * The proposals that one voter has apparently missed, since it has accepted later ones.
  *
- * <p>A voter confirms proposals in the order of their arrival. So if the link keeps the order, one
- * newer confirmation proves a loss. If it does not, a proposal that seemed lost may still arrive.
- * Each time that happens, twice as many newer messages must be answered first.
+ * <p>A voter confirms proposals in the order of their arrival. So on a link that preserves order,
+ * one newer confirmation proves a loss. On a link that reorders, a proposal that seemed lost may
+ * still arrive. Each time that happens, the number of newer messages that must be acknowledged
+ * before a resend doubles.
  */
 final class Holes {
 
-    /** How often a slot is sent again because of answers; after that, only because of time. */
+    /**
+     * How often a slot is resent because of newer confirmations. After that, only a timeout resends
+     * it.
+     */
     static final int TIMES_MAX = 3;
 
     static final int REORDERING_MAX = 64;
 
-    /** The number of the message a slot was last sent with, and how often it was sent again. */
+    /**
+     * The sequence number of the message that last carried a slot, and how often the slot was
+     * resent.
+     */
     private record Missing(long seq, int times) {}
 
     private final TreeMap<Long, Missing> missing = new TreeMap<>();
-    private long lookedUpTo;
-    private long answered;
+    private long checkedUpTo;
+    private long ackedSeq;
     private int reordering = 1;
 
-    /** An answer that accepts something came; it may be late. */
-    void heard(Accepted answer) {
-        answered = Math.max(answered, answer.seq());
-        for (Range range : answer.ranges()) {
+    /** Processes a reply that confirms at least one slot. It may arrive late. */
+    void onAccepted(Accepted reply) {
+        ackedSeq = Math.max(ackedSeq, reply.seq());
+        for (Range range : reply.ranges()) {
             Map<Long, Missing> found = missing.subMap(range.first(), true, range.last(), true);
             for (Missing slot : found.values()) {
-                if (slot.times > 0 && answer.seq() < slot.seq) {
+                if (slot.times > 0 && reply.seq() < slot.seq) {
                     reordering = Math.min(2 * reordering, REORDERING_MAX);
                     break;
                 }
@@ -44,25 +51,30 @@ final class Holes {
         }
     }
 
-    /** Messages up to this number have arrived and were answered, or are lost. */
+    /** The sequence number up to which each message is either acknowledged or considered lost. */
     long settled() {
-        return answered - reordering;
+        return ackedSeq - reordering;
     }
 
-    /** All slots up to this one were looked at. */
-    long lookedUpTo() {
-        return lookedUpTo;
+    /** The highest slot that was passed to {@link #check}. */
+    long checkedUpTo() {
+        return checkedUpTo;
     }
 
-    /** The next slot was sent with that message, which is settled. */
-    void look(long slot, long seq, boolean isMissing) {
-        lookedUpTo = slot;
+    /**
+     * Records whether the voter has missed the next slot, which was sent in the {@link #settled}
+     * message {@code seq}.
+     */
+    void check(long slot, long seq, boolean isMissing) {
+        checkedUpTo = slot;
         if (isMissing) {
             missing.put(slot, new Missing(seq, 0));
         }
     }
 
-    /** The slots that are missing, and were not sent again since. */
+    /**
+     * The missing slots that are due for a resend, because their last message is {@link #settled}.
+     */
     List<Long> due() {
         List<Long> due = new ArrayList<>();
         missing.forEach(
@@ -74,7 +86,7 @@ final class Holes {
         return due;
     }
 
-    /** A slot is sent again, behind the message of this number. */
+    /** Records that a slot is resent, after the message with this sequence number. */
     void sentAgain(long slot, long seq) {
         missing.computeIfPresent(
                 slot,
@@ -82,7 +94,7 @@ final class Holes {
                         last.times + 1 < TIMES_MAX ? new Missing(seq, last.times + 1) : null);
     }
 
-    /** This slot is chosen. */
+    /** Stops tracking a slot, because it is chosen. */
     void forget(long slot) {
         missing.remove(slot);
     }

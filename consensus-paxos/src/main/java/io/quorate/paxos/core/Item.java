@@ -6,11 +6,11 @@ import java.util.List;
  * A value in a slot, with the ballot it was proposed in. There is one value at most for a slot and
  * a ballot.
  *
- * @param era the version of the configuration that its leader took to govern the slot
+ * @param era the version of the configuration that, according to its leader, governs the slot
  */
 public record Item(long slot, long ballot, long era, Value value) {
 
-    /** First and last slot, for people. */
+    /** The count and the range of the slots, for messages. */
     static String slots(List<Item> items) {
         return items.isEmpty()
                 ? "no slots"

@@ -5,12 +5,14 @@ import io.quorate.api.NodeId;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The current leader, as far as this node knows, with its proposals if it is this node. */
+/**
+ * The current leader as far as this node knows, and the {@link Leadership} if that is this node.
+ */
 final class KnownLeader {
 
     private final NodeState node;
     private Optional<NodeId> id = Optional.empty();
-    private long heardAt;
+    private long lastContact;
     private @Nullable Leadership own;
 
     KnownLeader(NodeState node) {
@@ -33,10 +35,13 @@ final class KnownLeader {
 
     /** Ticks since the last message of another leader. */
     long silence() {
-        return node.clock().now() - heardAt;
+        return node.clock().now() - lastContact;
     }
 
-    /** Whether there is a leader that has sent a message lately. */
+    /**
+     * Whether there is a leader that has sent a message within an election timeout, or this node
+     * leads.
+     */
     boolean isActive() {
         return own != null || (id.isPresent() && silence() < node.config().electionTicks());
     }
@@ -46,29 +51,29 @@ final class KnownLeader {
         return ballot == node.acceptor().promised() && id.equals(Optional.of(other));
     }
 
-    /** The answer to a request that only a leader can serve. */
+    /** The error for a request that only a leader can serve. */
     ConsensusError notLeader() {
         return new ConsensusError.NotLeader(
                 id.filter(leader -> !leader.equals(node.self()))
                         .flatMap(node.configurations()::member));
     }
 
-    /** Another node leads, or none. */
+    /** Records that another node leads, or that no leader is known. */
     void becomes(Optional<NodeId> other) {
         id = other;
         own = null;
         if (other.isPresent()) {
-            heardAt = node.clock().now();
+            lastContact = node.clock().now();
         }
     }
 
-    /** This node leads. */
+    /** Records that this node leads. */
     void becomes(Leadership started) {
         id = Optional.of(node.self());
         own = started;
     }
 
-    /** The last leader is silent; its answers to earlier reads may still come. */
+    /** Forgets a leader that has timed out. Its replies to earlier reads may still arrive. */
     void forget() {
         id = Optional.empty();
     }

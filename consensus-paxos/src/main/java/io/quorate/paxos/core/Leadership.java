@@ -18,7 +18,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The proposals of a leader in its ballot, and how far they are.
+ * The state of phase 2 for one ballot: the leader's proposals, its peers' progress, its reads and
+ * its lease.
  *
  * <p>Invariant: a slot gets one value in a ballot. No slot is proposed at or below the base, or
  * beyond the window.
@@ -63,7 +64,7 @@ final class Leadership {
         return ballot;
     }
 
-    /** The slots up to here are not proposed by this leader under the configuration in force. */
+    /** The base of the current configuration: this leader proposes only slots above it. */
     long floor() {
         return floor;
     }
@@ -84,15 +85,18 @@ final class Leadership {
         return reads;
     }
 
-    /** Whether this leader knows all slots that were decided before it began. */
+    /**
+     * Whether this leader's barrier is chosen, so that it knows all slots that earlier leaders
+     * decided.
+     */
     boolean isComplete() {
         return barrier > 0 && committed() >= barrier;
     }
 
     /**
-     * Begins to decide under a configuration whose prepare quorum has promised: proposes again all
-     * values that may have been chosen before, and a barrier behind them unless a change of the
-     * members comes first.
+     * Starts phase 2 under a configuration whose prepare quorum has promised. Proposes again all
+     * values that may have been chosen before, and then a barrier, unless those values end with a
+     * new configuration.
      */
     void enter(Candidate won, List<Value> plan, long now) {
         long version = won.configuration().version();
@@ -129,12 +133,12 @@ final class Leadership {
         }
     }
 
-    // ---- other members ----
+    // ---- membership changes ----
 
     /**
-     * Proposes other members. No later slot is proposed until they are chosen and their prepare
-     * quorum has promised. Leases end, because a rival may ask the new members once they are
-     * chosen.
+     * Proposes a new configuration. No later slot is proposed until it is chosen and its prepare
+     * quorum has promised. Leases end, because a rival may get promises from the new members once
+     * they are chosen.
      */
     void propose(List<Member> members, String quorum, long now, Effects<PaxosMessage> effects) {
         check(isComplete(), "no members skipped: chosen %d, barrier %d", committed(), barrier);
@@ -142,24 +146,26 @@ final class Leadership {
         propose(Configuration.of(nextSlot, configuration.version(), members, quorum).value(), now);
     }
 
-    /** Whether a proposed change of the members is not in force yet. */
+    /**
+     * Whether a proposed configuration is not in effect yet, so that no later slot may be proposed.
+     */
     boolean isFenced() {
         return next != null;
     }
 
-    /** The members that are proposed but not in force yet, if any. */
+    /** The configuration that is proposed but not in effect yet, if any. */
     Optional<Configuration> proposedNext() {
         return Optional.ofNullable(next);
     }
 
-    /** The members that are chosen but not in force yet, if any. */
+    /** The configuration that is chosen but not in effect yet, if any. */
     Optional<Configuration> chosenNext() {
         return Optional.ofNullable(next).filter(chosen -> committed() >= chosen.version());
     }
 
     /**
-     * Whether enough of these members respond to elect and decide, and the new ones are nearly up
-     * to date.
+     * Whether enough voters of {@code wanted} respond to form both quorums, and its new voters are
+     * nearly up to date.
      */
     boolean isReady(Configuration wanted, long now, long ticks) {
         long near = committed() - config.window();
@@ -174,14 +180,14 @@ final class Leadership {
 
     /** Whether all proposals are chosen, and all members have been informed. */
     boolean isSettled() {
-        return flights.isEmpty() && unsent.isEmpty() && broadcast.hasTold(committed());
+        return flights.isEmpty() && unsent.isEmpty() && broadcast.hasAnnounced(committed());
     }
 
     /**
-     * Sends the newest configuration to members that do not have it: they may not know which nodes
-     * to ask.
+     * Sends the newest configuration to the members that lack it, since they may not know which
+     * nodes to fetch it from.
      */
-    void teach(Acceptor acceptor, Effects<PaxosMessage> effects) {
+    void sendConfiguration(Acceptor acceptor, Effects<PaxosMessage> effects) {
         Configuration newest = chosenNext().orElse(configuration);
         Slot slot = acceptor.slots().get(newest.version());
         if (slot == null || !slot.chosen) {
@@ -190,7 +196,7 @@ final class Leadership {
         Item item = new Item(slot.number, slot.ballot, slot.era, newest.value());
         check(
                 slot.holds(item.value()),
-                "chosen values stay: tells other members of slot %d of ballot %d",
+                "chosen values stay: sends another configuration for slot %d of ballot %d",
                 slot.number,
                 slot.ballot);
         for (NodeId peer : peers.lacking(slot.number)) {
@@ -223,7 +229,7 @@ final class Leadership {
         waiting.addLast(new Waiting(id, command));
     }
 
-    /** Gives slots to waiting commands, as far as the window allows. */
+    /** Assigns slots to waiting commands, as far as the window allows. */
     void assign(long waitingBytes, long now, Effects<PaxosMessage> effects) {
         while (!waiting.isEmpty()
                 && next == null
@@ -243,7 +249,7 @@ final class Leadership {
             List<Long> own = acceptor.acceptOwn(ballot, items, effects);
             flights.acceptedHere(own, acceptor.newestLsn());
             broadcast.send(items, committed(), flights, effects);
-        } else if (reads.needRound(broadcast.seq()) || !broadcast.hasTold(committed())) {
+        } else if (reads.needRound(broadcast.seq()) || !broadcast.hasAnnounced(committed())) {
             broadcast.send(committed(), effects);
         }
     }
@@ -252,13 +258,13 @@ final class Leadership {
         broadcast.send(committed(), effects);
     }
 
-    /** Sends values again to each peer that has not accepted them for {@code patience} ticks. */
-    void resend(long now, int patience, Effects<PaxosMessage> effects) {
-        flights.overdue(peers.ids(), now, patience, config.batchBytes())
+    /** Resends values to each peer that has not accepted them within {@code timeoutTicks}. */
+    void resend(long now, int timeoutTicks, Effects<PaxosMessage> effects) {
+        flights.overdue(peers.ids(), now, timeoutTicks, config.batchBytes())
                 .forEach((peer, items) -> broadcast.sendAgain(peer, items, committed(), effects));
     }
 
-    // ---- answers ----
+    // ---- replies ----
 
     /** Counts the acceptances of a peer, and sends it the values that it has missed. */
     void accepted(
@@ -272,20 +278,20 @@ final class Leadership {
                 "only accepted slots are confirmed: ballot %d counts in %d",
                 message.ballot(),
                 ballot);
-        peers.heard(from, message, leasePromise.isMetBy(message.promiseMillis()), now);
+        peers.onAccepted(from, message, leasePromise.isMetBy(message.promiseMillis()), now);
         flights.accepted(from, message.ranges(), acceptor);
-        List<Item> shown =
-                flights.shownBy(from, message, broadcast.seq(), now, config.batchBytes());
-        broadcast.sendAgain(from, shown, committed(), effects);
+        List<Item> missed =
+                flights.missedBy(from, message, broadcast.seq(), now, config.batchBytes());
+        broadcast.sendAgain(from, missed, committed(), effects);
     }
 
-    /** Counts this node's own values, as far as they are durable. */
+    /** Counts this node's own acceptances that have become durable. */
     void countOwn(Acceptor acceptor) {
         flights.countOwn(acceptor);
     }
 
     /**
-     * Takes note of slots that this node has learned from others.
+     * Marks the proposals as chosen that this node has learned from other nodes.
      *
      * @return false if another value was chosen than this leader proposed: a later leader exists
      */
@@ -293,22 +299,22 @@ final class Leadership {
         return flights.learned(acceptor);
     }
 
-    // ---- reach ----
+    // ---- contact with peers, and reads ----
 
-    /** Whether enough voters answered within the last {@code ticks} for it to decide. */
+    /** Whether an accept quorum has replied within the last {@code ticks}. */
     boolean reachesQuorum(long now, long ticks) {
-        return quorums.canAccept(peers.inTouch(configuration, now, ticks));
+        return quorums.canAccept(peers.inContact(configuration, now, ticks));
     }
 
     /**
-     * The first slot that any peer may request, among the peers that answered within the last
-     * {@code ticks}.
+     * The first slot that any peer may request, among the peers that replied within the last {@code
+     * ticks}.
      */
     long wantedFrom(long now, long ticks) {
         return peers.wantedFrom(now, ticks);
     }
 
-    /** The position from which on reads are right; they wait for a round that begins now. */
+    /** Assigns the read index to the waiting reads. The next round of messages must confirm it. */
     void startReads(long decided) {
         if (isComplete() && next == null) {
             reads.begin(Math.max(committed(), decided), broadcast.nextSeq());
@@ -320,7 +326,7 @@ final class Leadership {
     }
 
     private boolean isConfirmed(long neededSeq) {
-        return quorums.canAccept(peers.answered(configuration, neededSeq));
+        return quorums.canAccept(peers.acknowledged(configuration, neededSeq));
     }
 
     // ---- leases ----
@@ -330,15 +336,15 @@ final class Leadership {
     }
 
     /**
-     * Ends the lease, and all reads under it; there is no new one in this ballot. Called before any
-     * voter is freed from its promise.
+     * Revokes the lease and all reads under it, for the rest of this ballot. Called before any
+     * voter is released from its lease promise.
      */
     void endLeases(Effects<PaxosMessage> effects) {
         lease.end();
         effects.endLeases();
     }
 
-    /** The tick from which the lease counts; -1 if there is none. */
+    /** The tick at which the current lease began; -1 if there is none. */
     long leasedSince() {
         return leasePromise.millis() == 0 || !isComplete() || next != null
                 ? -1
@@ -349,7 +355,7 @@ final class Leadership {
         return peers;
     }
 
-    // ---- the end ----
+    // ---- stepping down, checks and status ----
 
     void refuseWaiting(ConsensusError why, Effects<PaxosMessage> effects) {
         while (!waiting.isEmpty()) {
@@ -382,6 +388,6 @@ final class Leadership {
         }
         return next == null
                 ? "all proposed slots are chosen"
-                : "the members of slot " + next.version() + " are not in force yet";
+                : "the members of slot " + next.version() + " are not in effect yet";
     }
 }

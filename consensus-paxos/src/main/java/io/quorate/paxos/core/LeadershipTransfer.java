@@ -11,60 +11,61 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A running transfer of leadership. Until its end, the leader gives no slots to new proposals. It
- * asks the target to lead when all proposals are chosen, so that no outcome stays unknown.
+ * The leader's side of a leadership transfer. While it is in progress, the leader assigns no slots
+ * to new proposals. It sends {@link LeadNow} to the target once all proposals are chosen, so that
+ * no client gets an unknown outcome.
  */
 final class LeadershipTransfer {
 
     /**
-     * Election timeouts for which priorities do not undo a transfer on request: an operator, or a
-     * full disk, had a reason.
+     * For how many election timeouts a requested transfer suspends takeovers by priority. They
+     * would undo what an operator or a full disk has sentLeadNow for.
      */
-    private static final long RESPECTED = 600;
+    private static final long TAKEOVER_PAUSE_TIMEOUTS = 600;
 
     /**
-     * @param id of the operator's request; null for a takeover by priority
+     * @param id the ID of the request; null for a takeover by priority
      */
     private record Running(@Nullable Long id, NodeId target, long deadline) {}
 
     private final NodeState node;
-    private final Duration patience;
-    private final long patienceTicks;
+    private final Duration timeout;
+    private final long timeoutTicks;
     private @Nullable Running running;
-    private boolean asked;
+    private boolean sentLeadNow;
     private long givenAwayUntil;
     private long keptUntil;
 
     LeadershipTransfer(NodeState node, Duration tick) {
         this.node = node;
-        this.patienceTicks = 2L * node.config().electionTicks();
-        this.patience = tick.multipliedBy(patienceTicks);
+        this.timeoutTicks = 2L * node.config().electionTicks();
+        this.timeout = tick.multipliedBy(timeoutTicks);
     }
 
     boolean isRunning() {
         return running != null;
     }
 
-    /** Whether this node gave leadership away on request, not long ago. */
+    /** Whether this node has recently transferred leadership away on request. */
     boolean isGivenAway() {
         return node.clock().now() < givenAwayUntil;
     }
 
-    /** Whether this node was asked to lead on request, not long ago. */
+    /** Whether this node has recently received leadership on request. */
     boolean isKept() {
         return node.clock().now() < keptUntil;
     }
 
-    /** This node was asked to lead, and tries to. */
+    /** Called on the target when it accepts a {@link LeadNow}. */
     void accepted(boolean requested) {
-        keptUntil = requested ? respectedUntil() : 0;
+        keptUntil = requested ? takeoverPauseEnd() : 0;
     }
 
-    private long respectedUntil() {
-        return node.clock().now() + RESPECTED * node.config().electionTicks();
+    private long takeoverPauseEnd() {
+        return node.clock().now() + TAKEOVER_PAUSE_TIMEOUTS * node.config().electionTicks();
     }
 
-    /** An operator requests a transfer to {@code target}. */
+    /** Starts a requested transfer to {@code target}, or refuses the request. */
     void request(long id, NodeId target, Leadership leading, Effects<PaxosMessage> effects) {
         if (target.equals(node.self())) {
             effects.complete(id);
@@ -76,40 +77,40 @@ final class LeadershipTransfer {
             effects.refuse(id, new ConsensusError.Overloaded("transfers of leadership", 1));
         } else {
             leading.endLeases(effects);
-            running = new Running(id, target, node.clock().now() + patienceTicks);
-            asked = false;
+            running = new Running(id, target, node.clock().now() + timeoutTicks);
+            sentLeadNow = false;
         }
     }
 
-    /** The leader itself begins a transfer to {@code target}. */
+    /** Starts a transfer to {@code target} for a takeover by priority. */
     void begin(NodeId target) {
         check(running == null, "every request is answered: a transfer would be forgotten");
         running = new Running(null, target, node.clock().now() + node.config().electionTicks());
-        asked = false;
+        sentLeadNow = false;
     }
 
     /**
-     * All proposals are chosen, and leases have ended: asks the target to lead, unless it was
-     * asked.
+     * Sends the first {@link LeadNow}. Called once all proposals are chosen and the lease has
+     * ended.
      */
     void proposalsAreChosen(Leadership leading, Effects<PaxosMessage> effects) {
         long ballot = leading.ballot();
         long since = leading.leasedSince();
         check(since < 0, "leases are kept: one of tick %d in ballot %d is not over", since, ballot);
-        if (!asked) {
-            asked = true;
-            askAgain(ballot, effects);
+        if (!sentLeadNow) {
+            sentLeadNow = true;
+            resendLeadNow(ballot, effects);
         }
     }
 
-    /** Asks the target once more, if it was asked. */
-    void askAgain(long ballot, Effects<PaxosMessage> effects) {
-        if (running != null && asked) {
+    /** Resends {@link LeadNow}, if it was sent before. */
+    void resendLeadNow(long ballot, Effects<PaxosMessage> effects) {
+        if (running != null && sentLeadNow) {
             effects.send(running.target(), new LeadNow(ballot, running.id() != null));
         }
     }
 
-    /** A node says that it never leads. */
+    /** Aborts the transfer if its target has reported that it never leads. */
     void declined(NodeId by, Effects<PaxosMessage> effects) {
         if (running != null && running.target().equals(by)) {
             if (running.id() != null) {
@@ -126,13 +127,13 @@ final class LeadershipTransfer {
     void onTick(Effects<PaxosMessage> effects) {
         if (running != null && node.clock().now() >= running.deadline()) {
             if (running.id() != null) {
-                effects.giveUp(running.id(), new ConsensusError.Timeout(patience));
+                effects.giveUp(running.id(), new ConsensusError.Timeout(timeout));
             }
             running = null;
         }
     }
 
-    /** The target leads, or another node, or none yet. */
+    /** Called when the known leader changes. Completes the transfer if any node leads now. */
     void leaderIs(Optional<NodeId> leader, String why, Effects<PaxosMessage> effects) {
         if (leader.equals(Optional.of(node.self()))) {
             givenAwayUntil = 0;
@@ -144,7 +145,7 @@ final class LeadershipTransfer {
         }
         Long id = running.id();
         if (id != null && leader.get().equals(running.target())) {
-            givenAwayUntil = respectedUntil();
+            givenAwayUntil = takeoverPauseEnd();
             effects.complete(id);
         } else if (id != null) {
             effects.giveUp(id, new ConsensusError.LeadershipLost(why));

@@ -11,7 +11,7 @@ import java.util.ArrayDeque;
  * The learner of Paxos, a role that every node has, voters included. It knows which slots are
  * chosen, and how far they were handed to the state machine.
  *
- * <p>Invariant: positions are handed on in order, without a gap.
+ * <p>Invariant: positions are handed to the state machine in order, without a gap.
  *
  * <p>Invariant: a slot is marked as chosen only if its value was accepted here in the ballot whose
  * leader reports it as chosen, or if a node that knows it as chosen has sent it.
@@ -31,7 +31,8 @@ final class Learner {
     private long known;
 
     /**
-     * The newest slots that a leader has declared chosen: behind the base, up to and with the last.
+     * The newest commit that a leader has announced: its proposals in {@code commitBallot} above
+     * {@code commitBase} and up to {@code commitUpTo} are chosen.
      */
     private long commitBallot;
 
@@ -56,7 +57,7 @@ final class Learner {
         known = position;
     }
 
-    /** All slots up to here are decided and were handed on. */
+    /** All slots up to this one are decided, and were handed to the state machine. */
     long decided() {
         return decided;
     }
@@ -65,7 +66,7 @@ final class Learner {
         return applied;
     }
 
-    /** Some node knows that all slots up to here are decided. */
+    /** The highest decided position that any node has reported. */
     long known() {
         return known;
     }
@@ -74,16 +75,16 @@ final class Learner {
         return decided < known;
     }
 
-    void heardOf(long position) {
+    void observeDecided(long position) {
         known = Math.max(known, position);
     }
 
     /**
-     * The proposals of the leader of {@code ballot} above {@code base} and up to {@code upTo} are
-     * chosen.
+     * Records that the proposals of the leader of {@code ballot} above {@code base} and up to
+     * {@code upTo} are chosen.
      */
     void committed(long ballot, long base, long upTo) {
-        heardOf(upTo);
+        observeDecided(upTo);
         if (ballot < commitBallot) {
             return;
         }
@@ -99,7 +100,7 @@ final class Learner {
         }
     }
 
-    /** A value is accepted in this ballot, and may have been chosen before. */
+    /** Marks a newly accepted value as chosen if its commit has arrived before it. */
     void accepted(long number, long ballot) {
         Slot slot = acceptor.slots().get(number);
         if (slot == null) {
@@ -119,7 +120,7 @@ final class Learner {
         }
     }
 
-    /** Hands on all slots that are ready for it. */
+    /** Hands all slots that are chosen, in order and durable enough to the state machine. */
     void advance(Effects<PaxosMessage> effects) {
         while (aheadBytes < applyAheadBytes) {
             Slot slot = acceptor.slots().get(decided + 1);
@@ -128,12 +129,12 @@ final class Learner {
             }
             handOn(slot, effects);
         }
-        heardOf(decided);
+        observeDecided(decided);
     }
 
     /**
-     * The record that must be durable before the slot is handed on. Until a snapshot contains it, a
-     * change of the members must be in the log after a restart.
+     * The LSN that must be durable before the slot is handed to the state machine. A configuration
+     * needs its own record, since a restart must find it in the log until a snapshot contains it.
      */
     private static long neededLsn(Slot slot) {
         boolean changesMembers =
@@ -180,12 +181,12 @@ final class Learner {
         advance(effects);
     }
 
-    /** A snapshot has put the state machine at {@code position}. */
+    /** Skips ahead to {@code position}, where a snapshot has put the state machine. */
     void jumpTo(long position, Effects<PaxosMessage> effects) {
         check(position > decided, "applied in order: jumps to %d from %d", position, decided);
         decided = position;
         acceptor.slots().decidedUpTo(position);
-        heardOf(position);
+        observeDecided(position);
         onApplied(position, effects);
     }
 

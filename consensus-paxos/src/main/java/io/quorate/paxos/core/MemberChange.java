@@ -15,14 +15,14 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change of the members, from an operator's request until enough of the new voters know it to
- * decide without the old ones. New voters begin as learners, and vote when they are nearly up to
- * date.
+ * Runs a membership change on the leader, from the request until an accept quorum of the new voters
+ * knows the new configuration. New voters join as learners, and are promoted when they are nearly
+ * up to date.
  */
 final class MemberChange {
 
     /** How many election timeouts a leader waits for new members to catch up. */
-    private static final long PATIENCE = 20;
+    private static final long CATCH_UP_TIMEOUTS = 20;
 
     private record Request(
             long id, List<Member> members, String quorum, boolean forced, long deadline) {
@@ -48,8 +48,8 @@ final class MemberChange {
         this.tick = tick;
     }
 
-    private long patienceTicks() {
-        return PATIENCE * config.electionTicks();
+    private long timeoutTicks() {
+        return CATCH_UP_TIMEOUTS * config.electionTicks();
     }
 
     void begin(
@@ -66,7 +66,7 @@ final class MemberChange {
                         change.members(),
                         rule.among(voters),
                         change.forced(),
-                        now + patienceTicks());
+                        now + timeoutTicks());
         Optional<ConsensusError> refusal = refusal(change, wanted, leading, now);
         if (refusal.isPresent()) {
             effects.refuse(id, refusal.get());
@@ -98,26 +98,26 @@ final class MemberChange {
                     withLearners(current, wanted.members()),
                     current.quorums().name());
             Quorums left = wanted.under(current.version()).quorums();
-            long inTouch = leading.peers().inTouch(current, now, config.electionTicks());
+            long inContact = leading.peers().inContact(current, now, config.electionTicks());
             return VotesLeft.refusal(
                     current.membership(),
                     change,
-                    voter -> (inTouch & current.quorums().bit(voter)) != 0,
-                    answers -> canGoOn(left, answers));
+                    voter -> (inContact & current.quorums().bit(voter)) != 0,
+                    isReachable -> hasBothQuorums(left, isReachable));
         } catch (IllegalArgumentException e) {
             return Optional.of(new ConsensusError.Invalid(String.valueOf(e.getMessage())));
         }
     }
 
-    private static boolean canGoOn(Quorums left, Predicate<NodeId> answers) {
+    private static boolean hasBothQuorums(Quorums left, Predicate<NodeId> isReachable) {
         long mask = 0;
         for (NodeId voter : left.voters()) {
-            mask |= answers.test(voter) ? left.bit(voter) : 0;
+            mask |= isReachable.test(voter) ? left.bit(voter) : 0;
         }
         return left.canPrepare(mask) && left.canAccept(mask);
     }
 
-    /** The present members, and as learners the new ones that will vote. */
+    /** The current members, plus the new voters as learners. */
     private static List<Member> withLearners(Configuration current, List<Member> wanted) {
         List<Member> members = new ArrayList<>(current.members());
         for (Member member : wanted) {
@@ -134,7 +134,7 @@ final class MemberChange {
     }
 
     /**
-     * Takes the next step, if it can.
+     * Takes the next step of the change, if one is possible.
      *
      * @param ownDecided the decided position of this node itself
      */
@@ -145,14 +145,14 @@ final class MemberChange {
         }
         Configuration governing = leading.chosenNext().orElse(leading.configuration());
         if (wanted.isMetBy(governing)) {
-            if (leading.peers().canLetGo(governing, ownDecided)) {
+            if (leading.peers().isKnownToQuorum(governing, ownDecided)) {
                 request = null;
                 effects.complete(wanted.id());
             }
         } else if (now >= wanted.deadline()) {
             request = null;
-            Duration patience = tick.multipliedBy(patienceTicks());
-            effects.giveUp(wanted.id(), new ConsensusError.Timeout(patience));
+            Duration timeout = tick.multipliedBy(timeoutTicks());
+            effects.giveUp(wanted.id(), new ConsensusError.Timeout(timeout));
         } else if (!leading.isFenced() && leading.isComplete()) {
             propose(wanted, leading, now, effects);
         }
@@ -175,7 +175,7 @@ final class MemberChange {
         return request != null;
     }
 
-    /** This node leads no more. */
+    /** Aborts the change, because this node has stopped leading. */
     void end(String why, Effects<PaxosMessage> effects) {
         if (request != null) {
             effects.giveUp(request.id(), new ConsensusError.LeadershipLost(why));

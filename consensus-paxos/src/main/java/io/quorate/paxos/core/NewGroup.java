@@ -4,7 +4,9 @@ import io.quorate.api.Beginning;
 import io.quorate.api.Membership;
 import java.util.List;
 
-/** How a group begins that has no history, but a state. */
+/**
+ * Creates the initial storage of a new group that starts from an existing state, such as a backup.
+ */
 public final class NewGroup {
 
     private NewGroup() {}

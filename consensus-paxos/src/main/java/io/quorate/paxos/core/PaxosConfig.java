@@ -3,19 +3,22 @@ package io.quorate.paxos.core;
 import io.quorate.runtime.core.Priority;
 
 /**
- * How a core behaves. Times are in ticks.
+ * The configuration of a core. Durations are in ticks.
  *
  * @param heartbeatTicks the longest time between two messages of a leader that is not idle
- * @param electionTicks a node tries to lead after a silence of once to twice this
- * @param quorum the kind of quorums, see {@link Quorums#of}
- * @param window how many slots a leader has open at most
+ * @param electionTicks the minimum election timeout; each timeout is drawn between this and twice
+ *     this
+ * @param quorum the quorum specification; see {@link Quorums#of}
+ * @param window the most slots that a leader has in flight
  * @param windowBytes how many bytes of values may be accepted and not decided
  * @param batchBytes how many bytes of values one message or record has, unless one value has more
  * @param cacheBytes how many bytes of decided values stay in memory
  * @param applyAheadBytes how many bytes of values are handed to the state machine and not applied
  * @param snapshotSlots after how many applied slots a snapshot of a small state is taken
- * @param keptSlots how many slots stay behind a snapshot
- * @param priority 0: never leads; the higher, the sooner, up to {@link Priority#MAX}
+ * @param keptSlots how many slots that a snapshot contains stay in the log, for nodes that lag
+ *     slightly
+ * @param priority 0 never leads; a higher priority, up to {@link Priority#MAX}, shortens the
+ *     election timeout
  * @param leasePercent how much of the time of a lease promise a leader relies on, in percent; 0
  *     turns leases off
  */
@@ -70,12 +73,12 @@ public record PaxosConfig(
                 otherLeasePercent);
     }
 
-    /** These, with leases, or without them if {@code percent} is 0. */
+    /** A copy with another {@code leasePercent}; 0 disables leases. */
     public PaxosConfig withLeases(int percent) {
         return with(priority, percent);
     }
 
-    /** These, with another priority. */
+    /** A copy with another priority. */
     public PaxosConfig withPriority(int other) {
         return with(other, leasePercent);
     }

@@ -53,14 +53,14 @@ public final class PaxosCore implements ProtocolCore<PaxosMessage> {
     }
 
     /**
-     * @param rule gives the quorums, at the start and for each change of the members that this node
+     * @param rule chooses the quorums, at the start and for each membership change that this node
      *     proposes
      */
     PaxosCore(CoreContext context, PaxosConfig config, Configuration.QuorumRule rule) {
         Membership initial = context.initialMembers();
         SplittableRandom random = new SplittableRandom(context.seed());
         Duration tick = context.tick();
-        long life = random.nextLong();
+        long bootId = random.nextLong();
         this.configurations =
                 new Configurations(
                         Configuration.of(0, 0, initial.members(), rule.among(initial.voters())));
@@ -77,7 +77,7 @@ public final class PaxosCore implements ProtocolCore<PaxosMessage> {
         this.transfer = new LeadershipTransfer(node, tick);
         PriorityTakeover takeover = new PriorityTakeover(node, leader, transfer);
         this.memberChange = new MemberChange(config, rule, tick);
-        this.reads = new Reads(node, leader, leasePromise, tick, life);
+        this.reads = new Reads(node, leader, leasePromise, tick, bootId);
         PreparePhase preparing = new PreparePhase(node);
         this.roles =
                 new Roles(
@@ -97,7 +97,7 @@ public final class PaxosCore implements ProtocolCore<PaxosMessage> {
         this.report = new StatusReport(node, leader, timer, preparing, catchUp);
     }
 
-    // ---- life ----
+    // ---- startup, time and messages ----
 
     @Override
     public void restore(SnapshotInfo snapshot) {
@@ -111,7 +111,7 @@ public final class PaxosCore implements ProtocolCore<PaxosMessage> {
                             String.valueOf(e.getMessage()))
                     .asException();
         }
-        catchUp.note(snapshot);
+        catchUp.track(snapshot);
     }
 
     @Override
@@ -128,7 +128,7 @@ public final class PaxosCore implements ProtocolCore<PaxosMessage> {
                 snapshotAtStart);
         acceptor.recovered(snapshotAtStart, applied, configurations);
         for (Slot slot : acceptor.slots().from(applied + 1)) {
-            configurations.heard(slot.number, slot.value);
+            configurations.addMembers(slot.number, slot.value);
         }
         effects.membership(configurations.reachable());
         learner.start(applied);
@@ -150,7 +150,7 @@ public final class PaxosCore implements ProtocolCore<PaxosMessage> {
 
     @Override
     public long quietTicks() {
-        boolean waits = transfer.isRunning() || catchUp.isUnderWay() || !reads.isEmpty();
+        boolean waits = transfer.isRunning() || catchUp.isInProgress() || !reads.isEmpty();
         return waits ? 0 : roles.quietTicks();
     }
 
@@ -260,7 +260,7 @@ public final class PaxosCore implements ProtocolCore<PaxosMessage> {
     @Override
     public void onSnapshotSent(
             NodeId to, SnapshotInfo snapshot, boolean complete, Effects<PaxosMessage> effects) {
-        // A node that still lacks slots asks again.
+        // Nothing to do: a node that still lacks slots requests them again.
     }
 
     // ---- status ----
@@ -303,7 +303,7 @@ public final class PaxosCore implements ProtocolCore<PaxosMessage> {
         long decided = learner.decided();
         check(
                 position <= decided,
-                "no members skipped: asked at %d, decided %d",
+                "no members skipped: a header at %d, decided %d",
                 position,
                 decided);
         return configurations.header(position);

@@ -12,10 +12,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The records of Multi-Paxos, for the repair of a log. Slot and ballot name one value. */
+/**
+ * The records of Multi-Paxos as the repair of a damaged log needs them. A slot and a ballot
+ * identify one value.
+ */
 public final class PaxosLogFormat implements LogFormat {
 
-    /** It has no state. */
+    /** Creates the format, which is stateless. */
     public PaxosLogFormat() {}
 
     @Override

@@ -5,13 +5,14 @@ import io.quorate.api.NodeId;
 import io.quorate.runtime.Effects;
 import java.util.List;
 
-/** The messages between nodes. Each may come late, twice, out of order, or never. */
+/** The messages between nodes. Each may arrive late, twice, out of order, or never. */
 public sealed interface PaxosMessage {
 
     void dispatch(Handler handler, NodeId from, Effects<PaxosMessage> effects);
 
     /**
-     * Asks whether the sender may try to lead with this ballot. The answer changes no state.
+     * Checks whether the receiver would promise this ballot, like Raft's pre-vote. Changes no
+     * state.
      *
      * @param era the version of the newest configuration that the sender knows to be decided
      */
@@ -23,9 +24,9 @@ public sealed interface PaxosMessage {
     }
 
     /**
-     * @param ballot that of the probe
+     * @param ballot the ballot of the probe
      * @param promised the ballot that the sender has promised
-     * @param decided up to where the sender knows everything to be decided
+     * @param decided the sender's decided position
      */
     record ProbeReply(long ballot, boolean granted, long promised, long decided)
             implements PaxosMessage {
@@ -36,10 +37,12 @@ public sealed interface PaxosMessage {
     }
 
     /**
-     * Promise to accept nothing below {@code ballot}, and report all slots from {@code from}.
+     * Phase 1a: requests a promise to accept nothing below {@code ballot}, and a report of all
+     * slots from {@code from} on.
      *
-     * @param released the ballot whose leader requested this attempt, which frees its voters; or
-     *     {@link Ballot#NONE}
+     * @param released the ballot of a leader that is transferring leadership to the sender, which
+     *     releases the voters from their lease promise to that leader; otherwise {@link
+     *     Ballot#NONE}
      */
     record Prepare(long ballot, long from, long released) implements PaxosMessage {
         public Prepare(long ballot, long from) {
@@ -53,13 +56,13 @@ public sealed interface PaxosMessage {
     }
 
     /**
-     * A promise, and the values that the sender accepted from slot {@code from} to before {@code
-     * next}, without those that it knows to be decided.
+     * Phase 1b: the promise, with reports of the values that the sender has accepted in the slots
+     * [{@code from}, {@code next}). It omits the slots that the sender knows to be decided.
      *
-     * @param next 0 if that is all
-     * @param decided up to where the sender knows everything to be decided
-     * @param version that of the configuration that governs the slot after {@code decided}
-     * @param configuration its members and quorums; empty for the one the group was started with
+     * @param next the first slot of the next part of the report; 0 if the report is complete
+     * @param decided the sender's decided position
+     * @param version the version of the configuration that governs the slot after {@code decided}
+     * @param configuration that configuration, encoded; empty for the group's initial one
      */
     record Promise(
             long ballot,
@@ -83,7 +86,9 @@ public sealed interface PaxosMessage {
     /** The state of a slot on an acceptor, without the value. */
     record Report(long slot, long ballot, long era, long digest, boolean chosen) {}
 
-    /** The ballot is too low: {@code promised} is promised. */
+    /**
+     * Rejects {@code ballot}, because the sender has promised the higher ballot {@code promised}.
+     */
     record Nack(long ballot, long promised) implements PaxosMessage {
         @Override
         public void dispatch(Handler handler, NodeId from, Effects<PaxosMessage> effects) {
@@ -91,7 +96,10 @@ public sealed interface PaxosMessage {
         }
     }
 
-    /** The candidate of {@code ballot} needs these values. */
+    /**
+     * The candidate of {@code ballot} requests values that the receiver has reported in its {@link
+     * Promise}.
+     */
     record Fetch(long ballot, List<Wanted> wanted) implements PaxosMessage {
         public Fetch {
             wanted = List.copyOf(wanted);
@@ -103,10 +111,10 @@ public sealed interface PaxosMessage {
         }
     }
 
-    /** The value that was accepted in a slot in a ballot. */
+    /** Identifies an accepted value by slot and ballot. */
     record Wanted(long slot, long ballot) {}
 
-    /** The values that the candidate of {@code ballot} has requested. */
+    /** The reply to {@link Fetch}. */
     record Values(long ballot, List<Item> items) implements PaxosMessage {
         public Values {
             items = List.copyOf(items);
@@ -124,10 +132,11 @@ public sealed interface PaxosMessage {
     }
 
     /**
-     * Accept these values in {@code ballot}. The proposals of that leader above {@code base} and up
-     * to {@code committed} are chosen.
+     * Phase 2a: proposes the values in {@code ballot}; without values it is a heartbeat. It also
+     * announces that this leader's proposals above {@code base} and up to {@code committed} are
+     * chosen.
      *
-     * @param seq the number of the leader's message; answers carry it
+     * @param seq the message's sequence number, which the reply repeats
      */
     record Accept(long ballot, long seq, long base, long committed, List<Item> items)
             implements PaxosMessage {
@@ -157,13 +166,14 @@ public sealed interface PaxosMessage {
     }
 
     /**
-     * Exactly these slots are durable here in {@code ballot}.
+     * Phase 2b: confirms that the sender has durably accepted the slots in {@code ranges} in {@code
+     * ballot}. It implies nothing about other slots.
      *
-     * @param seq that of the newest message this answers
-     * @param decided up to where the sender knows everything to be decided
-     * @param promiseMillis how long the sender will support no rival, from now on; 0 without a
-     *     lease promise
-     * @param mayLead whether the sender ever leads
+     * @param seq the sequence number of the {@link Accept} that this replies to
+     * @param decided the sender's decided position
+     * @param promiseMillis how long from now the sender will not support another candidate; 0
+     *     without a lease promise
+     * @param mayLead whether the sender's priority permits it to lead
      */
     record Accepted(
             long ballot,
@@ -190,7 +200,7 @@ public sealed interface PaxosMessage {
     /** The slots from {@code first} to {@code last}, both included. */
     record Range(long first, long last) {}
 
-    /** Which values are chosen in the slots from {@code first} to {@code last}? */
+    /** Requests the chosen values of the slots from {@code first} to {@code last}. */
     record Learn(long first, long last) implements PaxosMessage {
         @Override
         public void dispatch(Handler handler, NodeId from, Effects<PaxosMessage> effects) {
@@ -198,7 +208,7 @@ public sealed interface PaxosMessage {
         }
     }
 
-    /** These are chosen. */
+    /** Chosen values, with the sender's decided position. Usually the reply to {@link Learn}. */
     record Learned(List<Item> items, long decided) implements PaxosMessage {
         public Learned {
             items = List.copyOf(items);
@@ -215,7 +225,7 @@ public sealed interface PaxosMessage {
         }
     }
 
-    /** Goes with a snapshot. */
+    /** Accompanies the offer of a snapshot, with the sender's decided position. */
     record SnapshotNote(long decided) implements PaxosMessage {
         @Override
         public void dispatch(Handler handler, NodeId from, Effects<PaxosMessage> effects) {
@@ -224,9 +234,11 @@ public sealed interface PaxosMessage {
     }
 
     /**
-     * The leader of {@code ballot} asks the receiver to lead.
+     * The leader of {@code ballot} makes the receiver start phase 1 at once, for a leadership
+     * transfer.
      *
-     * @param requested whether an operator or a full disk asked for it, not the protocol itself
+     * @param requested whether the transfer was requested, by an operator or because of a full
+     *     disk; false if the protocol itself started it
      */
     record LeadNow(long ballot, boolean requested) implements PaxosMessage {
         @Override
@@ -235,7 +247,7 @@ public sealed interface PaxosMessage {
         }
     }
 
-    /** The leader of {@code ballot} would hand over to a node of a higher priority than its own. */
+    /** The leader of {@code ballot} offers leadership to any node with a priority above its own. */
     record PriorityQuery(long ballot, int priority) implements PaxosMessage {
         @Override
         public void dispatch(Handler handler, NodeId from, Effects<PaxosMessage> effects) {
@@ -243,7 +255,9 @@ public sealed interface PaxosMessage {
         }
     }
 
-    /** The sender, of this priority, is ready to take over from the leader of {@code ballot}. */
+    /**
+     * The reply to {@link PriorityQuery}: the sender has this priority, and is ready to take over.
+     */
     record PriorityReply(long ballot, int priority) implements PaxosMessage {
         @Override
         public void dispatch(Handler handler, NodeId from, Effects<PaxosMessage> effects) {
@@ -252,9 +266,11 @@ public sealed interface PaxosMessage {
     }
 
     /**
-     * Asks a leader for the position from which on the sender may read.
+     * A follower's request for the read index: the position that it must apply before it serves a
+     * read.
      *
-     * @param life the life of the sender
+     * @param life a random number for the sender's current boot, which makes {@code id} unique
+     *     across restarts
      */
     record ReadIndex(long life, long id) implements PaxosMessage {
         @Override
@@ -264,8 +280,7 @@ public sealed interface PaxosMessage {
     }
 
     /**
-     * @param position the position from which on the read may be answered; -1 if the sender does
-     *     not know it
+     * @param position the read index; -1 if the sender cannot provide one
      */
     record ReadIndexReply(long life, long id, long position) implements PaxosMessage {
         @Override
@@ -274,7 +289,10 @@ public sealed interface PaxosMessage {
         }
     }
 
-    /** Asks all voters for the newest slot in which they have accepted a value. */
+    /**
+     * Requests the newest slot in which the receiver has accepted a value, for a read without a
+     * leader.
+     */
     record QuorumRead(long life, long id) implements PaxosMessage {
         @Override
         public void dispatch(Handler handler, NodeId from, Effects<PaxosMessage> effects) {
@@ -293,7 +311,7 @@ public sealed interface PaxosMessage {
         }
     }
 
-    /** Takes all of these. */
+    /** Handles each type of message. */
     interface Handler {
         void onProbe(NodeId from, Probe probe, Effects<PaxosMessage> effects);
 
@@ -319,15 +337,15 @@ public sealed interface PaxosMessage {
 
         void onLeadNow(NodeId from, LeadNow transfer, Effects<PaxosMessage> effects);
 
-        void onPriorityQuery(NodeId from, PriorityQuery cede, Effects<PaxosMessage> effects);
+        void onPriorityQuery(NodeId from, PriorityQuery query, Effects<PaxosMessage> effects);
 
-        void onPriorityReply(NodeId from, PriorityReply claim, Effects<PaxosMessage> effects);
+        void onPriorityReply(NodeId from, PriorityReply reply, Effects<PaxosMessage> effects);
 
-        void onReadIndex(NodeId from, ReadIndex ask, Effects<PaxosMessage> effects);
+        void onReadIndex(NodeId from, ReadIndex request, Effects<PaxosMessage> effects);
 
         void onReadIndexReply(NodeId from, ReadIndexReply reply, Effects<PaxosMessage> effects);
 
-        void onQuorumRead(NodeId from, QuorumRead ask, Effects<PaxosMessage> effects);
+        void onQuorumRead(NodeId from, QuorumRead request, Effects<PaxosMessage> effects);
 
         void onQuorumReadReply(NodeId from, QuorumReadReply reply, Effects<PaxosMessage> effects);
     }

@@ -11,28 +11,28 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Reads for which this node asks other nodes: the leader, or a prepare quorum. A prepare quorum
- * shares a voter with every accept quorum, so it has seen every completed write.
+ * The reads that wait for other nodes: for the leader's read index, or for a prepare quorum. A
+ * prepare quorum shares a voter with every accept quorum, so it has seen every completed write.
  */
 final class PeerReads {
 
-    /** Takes a read that may be answered at a position. */
+    /** Receives a read that may be served once {@code position} is applied. */
     @FunctionalInterface
-    interface Answer {
+    interface Release {
         void at(long id, long position);
     }
 
-    private static final class Asked {
+    private static final class PendingRead {
         private final long deadline;
         private final Configuration configuration;
         private long mask;
         private long newest;
 
-        boolean isAnswered() {
+        boolean hasQuorum() {
             return configuration.quorums().canPrepare(mask);
         }
 
-        Asked(long deadline, Configuration configuration) {
+        PendingRead(long deadline, Configuration configuration) {
             this.deadline = deadline;
             this.configuration = configuration;
             // These voters need not have accepted the slots before their own configuration.
@@ -40,76 +40,77 @@ final class PeerReads {
         }
     }
 
-    private final TreeMap<Long, Long> leaderAsked = new TreeMap<>();
-    private final TreeMap<Long, Asked> quorumAsked = new TreeMap<>();
+    private final TreeMap<Long, Long> leaderReads = new TreeMap<>();
+    private final TreeMap<Long, PendingRead> quorumReads = new TreeMap<>();
 
     boolean isEmpty() {
-        return leaderAsked.isEmpty() && quorumAsked.isEmpty();
+        return leaderReads.isEmpty() && quorumReads.isEmpty();
     }
 
-    // ---- by the leader ----
+    // ---- reads through the leader ----
 
     void askedLeader(long id, long deadline) {
-        boolean isNew = leaderAsked.put(id, deadline) == null;
-        check(isNew, "every request is answered: read %d is asked again at %d", id, deadline);
+        boolean isNew = leaderReads.put(id, deadline) == null;
+        check(isNew, "every request is answered: read %d is requested again at %d", id, deadline);
     }
 
     /** Ends a read, and returns whether it was still waiting. */
     boolean endLeaderRead(long id) {
-        return leaderAsked.remove(id) != null;
+        return leaderReads.remove(id) != null;
     }
 
-    /** The reads that have waited too long. */
+    /** Removes and returns the reads through the leader that have timed out. */
     List<Long> expireLeaderReads(long now) {
         List<Long> expired = new ArrayList<>();
-        Iterator<Map.Entry<Long, Long>> asked = leaderAsked.entrySet().iterator();
-        while (asked.hasNext()) {
-            Map.Entry<Long, Long> next = asked.next();
+        Iterator<Map.Entry<Long, Long>> pending = leaderReads.entrySet().iterator();
+        while (pending.hasNext()) {
+            Map.Entry<Long, Long> next = pending.next();
             if (next.getValue() <= now) {
                 expired.add(next.getKey());
-                asked.remove();
+                pending.remove();
             }
         }
         return expired;
     }
 
     List<Long> drainLeaderReads() {
-        List<Long> all = new ArrayList<>(leaderAsked.keySet());
-        leaderAsked.clear();
+        List<Long> all = new ArrayList<>(leaderReads.keySet());
+        leaderReads.clear();
         return all;
     }
 
-    // ---- by a quorum ----
+    // ---- quorum reads ----
 
     void askedQuorum(long id, long deadline, Configuration configuration) {
-        boolean isNew = quorumAsked.put(id, new Asked(deadline, configuration)) == null;
-        check(isNew, "every request is answered: read %d is asked again at %d", id, deadline);
+        boolean isNew = quorumReads.put(id, new PendingRead(deadline, configuration)) == null;
+        check(isNew, "every request is answered: read %d is requested again at %d", id, deadline);
     }
 
     void add(NodeId from, QuorumReadReply reply) {
-        Asked asked = quorumAsked.get(reply.id());
-        if (asked != null && !asked.isAnswered()) {
-            asked.mask |= asked.configuration.quorums().bit(from);
-            asked.newest = Math.max(asked.newest, reply.newest());
+        PendingRead pending = quorumReads.get(reply.id());
+        if (pending != null && !pending.hasQuorum()) {
+            pending.mask |= pending.configuration.quorums().bit(from);
+            pending.newest = Math.max(pending.newest, reply.newest());
         }
     }
 
     /**
-     * Releases the reads whose slots are all decided; they may be answered at that slot.
+     * Releases the quorum reads whose newest reported slot is decided. That slot is their read
+     * index.
      *
-     * @param current the configuration in force after {@code decided}
-     * @return the reads that asked old members and must ask again
+     * @param current the configuration in effect after {@code decided}
+     * @return the reads that went to the voters of an older configuration, and must be retried
      */
-    List<Long> release(long decided, Configuration current, Answer answer) {
+    List<Long> release(long decided, Configuration current, Release release) {
         List<Long> again = new ArrayList<>();
-        Iterator<Map.Entry<Long, Asked>> reads = quorumAsked.entrySet().iterator();
+        Iterator<Map.Entry<Long, PendingRead>> reads = quorumReads.entrySet().iterator();
         while (reads.hasNext()) {
-            Map.Entry<Long, Asked> read = reads.next();
-            Asked asked = read.getValue();
-            if (asked.isAnswered() && asked.newest <= decided) {
+            Map.Entry<Long, PendingRead> read = reads.next();
+            PendingRead pending = read.getValue();
+            if (pending.hasQuorum() && pending.newest <= decided) {
                 reads.remove();
-                if (asked.configuration.version() == current.version()) {
-                    answer.at(read.getKey(), asked.newest);
+                if (pending.configuration.version() == current.version()) {
+                    release.at(read.getKey(), pending.newest);
                 } else {
                     again.add(read.getKey());
                 }
@@ -118,12 +119,15 @@ final class PeerReads {
         return again;
     }
 
-    /** The reads that wait too long: for a quorum, or for a slot that does not get decided. */
+    /**
+     * Removes and returns the quorum reads that have timed out, waiting either for a quorum or for
+     * a slot to be decided.
+     */
     List<Long> expireQuorumReads(long now) {
         List<Long> expired = new ArrayList<>();
-        Iterator<Map.Entry<Long, Asked>> reads = quorumAsked.entrySet().iterator();
+        Iterator<Map.Entry<Long, PendingRead>> reads = quorumReads.entrySet().iterator();
         while (reads.hasNext()) {
-            Map.Entry<Long, Asked> read = reads.next();
+            Map.Entry<Long, PendingRead> read = reads.next();
             if (read.getValue().deadline <= now) {
                 expired.add(read.getKey());
                 reads.remove();

@@ -15,18 +15,21 @@ import java.util.function.Predicate;
 final class Peers {
 
     private static final class Progress {
-        /** The newest message of this leader that was answered; 0 without an answer. */
+        /**
+         * The sequence number of the newest message that the peer has acknowledged; 0 if there is
+         * none.
+         */
         private long seq;
 
-        /** The newest message of this leader that was answered with a lease promise. */
+        /** The same, for acknowledgements with a lease promise. */
         private long boundSeq;
 
-        private long heardAt;
+        private long lastContact;
         private long decided;
         private boolean neverLeads;
 
         Progress(long now) {
-            this.heardAt = now;
+            this.lastContact = now;
         }
     }
 
@@ -41,7 +44,7 @@ final class Peers {
         return peers.keySet();
     }
 
-    /** Adds members. New ones count as heard of now. */
+    /** Adds members. A new one counts as having been in contact just now. */
     void add(List<Member> members, long now) {
         for (Member member : members) {
             if (!member.id().equals(self)) {
@@ -56,27 +59,27 @@ final class Peers {
     }
 
     /**
-     * An answer came; it may be late.
+     * Records a peer's reply, which may arrive late.
      *
      * @param isBound whether it contains a lease promise that is long enough
      */
-    void heard(NodeId from, Accepted answer, boolean isBound, long now) {
+    void onAccepted(NodeId from, Accepted reply, boolean isBound, long now) {
         Progress progress = peers.get(from);
         if (progress == null) {
             return;
         }
-        if (answer.seq() > progress.seq) {
-            progress.seq = answer.seq();
-            progress.heardAt = now;
-            progress.neverLeads = !answer.mayLead();
+        if (reply.seq() > progress.seq) {
+            progress.seq = reply.seq();
+            progress.lastContact = now;
+            progress.neverLeads = !reply.mayLead();
         }
         if (isBound) {
-            progress.boundSeq = Math.max(progress.boundSeq, answer.seq());
+            progress.boundSeq = Math.max(progress.boundSeq, reply.seq());
         }
-        progress.decided = Math.max(progress.decided, answer.decided());
+        progress.decided = Math.max(progress.decided, reply.decided());
     }
 
-    /** Whether a peer has said that it never leads. */
+    /** Whether a peer has reported that it never leads. */
     boolean neverLeads(NodeId peer) {
         Progress progress = peers.get(peer);
         return progress != null && progress.neverLeads;
@@ -92,41 +95,41 @@ final class Peers {
         return mask;
     }
 
-    /** The voters that answered within the last {@code ticks}, and this node. */
-    long inTouch(Configuration configuration, long now, long ticks) {
-        return mask(configuration, true, peer -> now - peer.heardAt <= ticks);
+    /** The voters that replied within the last {@code ticks}, and this node. */
+    long inContact(Configuration configuration, long now, long ticks) {
+        return mask(configuration, true, peer -> now - peer.lastContact <= ticks);
     }
 
-    /** The voters that have answered a message from {@code seq} on, and this node. */
-    long answered(Configuration configuration, long seq) {
+    /** The voters that have acknowledged message {@code seq} or a later one, and this node. */
+    long acknowledged(Configuration configuration, long seq) {
         return mask(configuration, true, peer -> peer.seq >= seq);
     }
 
     /**
-     * The voters that have answered a message from {@code seq} on with a lease promise, and this
-     * node.
+     * The voters that have acknowledged message {@code seq} or a later one with a lease promise,
+     * and this node.
      */
     long bound(Configuration configuration, long seq) {
         return mask(configuration, true, peer -> peer.boundSeq >= seq);
     }
 
     /**
-     * Whether enough voters of {@code chosen} know that configuration to decide without the old
-     * ones.
+     * Whether an accept quorum of {@code chosen} knows that it is decided, so that the old members
+     * are no longer needed.
      */
-    boolean canLetGo(Configuration chosen, long ownDecided) {
+    boolean isKnownToQuorum(Configuration chosen, long ownDecided) {
         long version = chosen.version();
         long mask = mask(chosen, ownDecided >= version, peer -> peer.decided >= version);
         return chosen.quorums().canAccept(mask);
     }
 
     /**
-     * Whether a peer that answered within the last {@code ticks} knows the slots up to {@code
+     * Whether a peer that replied within the last {@code ticks} knows the slots up to {@code
      * position}.
      */
     boolean isKnown(long position, long now, long ticks) {
         for (Progress peer : peers.values()) {
-            if (now - peer.heardAt <= ticks && peer.decided >= position) {
+            if (now - peer.lastContact <= ticks && peer.decided >= position) {
                 return true;
             }
         }
@@ -134,13 +137,13 @@ final class Peers {
     }
 
     /**
-     * The first slot that a peer does not know to be decided, of those that answered within the
-     * last {@code ticks}.
+     * The first slot that a peer does not know to be decided, of those that replied within the last
+     * {@code ticks}.
      */
     long wantedFrom(long now, long ticks) {
         long first = Long.MAX_VALUE;
         for (Progress peer : peers.values()) {
-            if (now - peer.heardAt <= ticks) {
+            if (now - peer.lastContact <= ticks) {
                 first = Math.min(first, peer.decided + 1);
             }
         }
@@ -160,7 +163,7 @@ final class Peers {
     }
 
     /**
-     * The voter of {@code chosen} that is furthest ahead, of those that answered lately and know
+     * The voter of {@code chosen} that is furthest ahead, of those that replied recently and know
      * that configuration.
      */
     Optional<NodeId> successor(Configuration chosen, long now, long ticks) {
@@ -170,7 +173,7 @@ final class Peers {
             Progress progress = peer.getValue();
             boolean fit =
                     chosen.isVoter(peer.getKey())
-                            && now - progress.heardAt <= ticks
+                            && now - progress.lastContact <= ticks
                             && !progress.neverLeads;
             if (fit && progress.decided > most) {
                 best = peer.getKey();
@@ -191,16 +194,16 @@ final class Peers {
                 continue;
             }
             Progress peer = peers.get(voter);
-            if (peer == null || peer.decided < position || !answers(peer, now, ticks)) {
+            if (peer == null || peer.decided < position || !isResponsive(peer, now, ticks)) {
                 return false;
             }
         }
-        long mask = mask(wanted, true, peer -> answers(peer, now, ticks));
+        long mask = mask(wanted, true, peer -> isResponsive(peer, now, ticks));
         return wanted.quorums().canPrepare(mask) && wanted.quorums().canAccept(mask);
     }
 
-    private static boolean answers(Progress peer, long now, long ticks) {
-        return peer.seq > 0 && now - peer.heardAt <= ticks;
+    private static boolean isResponsive(Progress peer, long now, long ticks) {
+        return peer.seq > 0 && now - peer.lastContact <= ticks;
     }
 
     /** The decided position of a peer, as far as it is known; -1 for other nodes. */
@@ -209,9 +212,9 @@ final class Peers {
         return progress == null ? -1 : progress.decided;
     }
 
-    /** How long ago a peer has answered this leader; -1 if it never has. */
+    /** The ticks since a peer last replied to this leader; -1 if it never has. */
     long silence(NodeId peer, long now) {
         Progress progress = peers.get(peer);
-        return progress == null || progress.seq == 0 ? -1 : now - progress.heardAt;
+        return progress == null || progress.seq == 0 ? -1 : now - progress.lastContact;
     }
 }

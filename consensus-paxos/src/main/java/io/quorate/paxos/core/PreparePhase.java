@@ -11,20 +11,20 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first phase of the protocol, while this node is in it: collects promises under the newest
- * members that any voter knows, then the values to propose again.
+ * Runs phase 1: collects promises under the newest configuration that any voter knows, and then
+ * fetches the values that must be proposed again.
  */
 final class PreparePhase {
 
-    /** How far the phase is. */
+    /** The result of {@link #advance}. */
     enum Outcome {
         /** Promises or values are missing, or there is no attempt. */
         OPEN,
         /** A prepare quorum has promised, and no value is missing. */
         WON,
-        /** This node leads already, and others have changed the members since. */
+        /** This node leads already, but another leader has decided a newer configuration since. */
         OVERTAKEN,
-        /** This node does not vote under the newest members. */
+        /** This node does not vote under the newest configuration. */
         REMOVED
     }
 
@@ -45,9 +45,10 @@ final class PreparePhase {
     }
 
     /**
-     * Asks the voters to promise a ballot that this node has just promised itself.
+     * Starts phase 1 for a ballot that this node has just promised itself.
      *
-     * @param released the ballot whose leader requested it, or {@link Ballot#NONE}
+     * @param released the ballot of the leader that is transferring leadership to this node, or
+     *     {@link Ballot#NONE}
      */
     void begin(long ballot, long released, Effects<PaxosMessage> effects) {
         Candidate started =
@@ -59,15 +60,18 @@ final class PreparePhase {
                         node.configurations().current(),
                         node.self());
         start(started);
-        started.ask(true, effects);
+        started.sendPrepare(true, effects);
     }
 
-    /** Asks the new members to promise the ballot that this node leads with. */
+    /**
+     * Starts phase 1 among the voters of a newly chosen configuration, with the ballot that this
+     * node already leads with.
+     */
     void beginUnder(Configuration chosen, long ballot, Effects<PaxosMessage> effects) {
         Candidate started =
                 new Candidate(ballot, chosen.version(), 0, Ballot.NONE, chosen, node.self());
         start(started);
-        started.ask(false, effects);
+        started.sendPrepare(false, effects);
     }
 
     private void start(Candidate started) {
@@ -89,12 +93,12 @@ final class PreparePhase {
     void onPromise(NodeId from, Promise promise, Effects<PaxosMessage> effects) {
         if (running != null) {
             running.add(from, promise, effects);
-            node.learner().heardOf(promise.decided());
+            node.learner().observeDecided(promise.decided());
         }
     }
 
     /**
-     * Takes requested values.
+     * Adds fetched values.
      *
      * @return whether they belong to the running attempt
      */
@@ -108,9 +112,9 @@ final class PreparePhase {
     }
 
     /**
-     * Goes as far as promises and values allow.
+     * Advances phase 1 as far as the received promises and values allow.
      *
-     * @param leads whether this node leads already, under older members
+     * @param leads whether this node leads already, under an older configuration
      */
     Outcome advance(boolean leads, Effects<PaxosMessage> effects) {
         Candidate candidate = running;
@@ -119,7 +123,7 @@ final class PreparePhase {
             if (newest.version() <= candidate.configuration().version()) {
                 return advance(candidate, effects);
             }
-            node.learner().heardOf(Math.max(candidate.base(), node.learner().decided()));
+            node.learner().observeDecided(Math.max(candidate.base(), node.learner().decided()));
             if (leads) {
                 return Outcome.OVERTAKEN;
             }
@@ -150,10 +154,12 @@ final class PreparePhase {
         return Outcome.OPEN;
     }
 
-    /** Other members govern the next proposals, so these must promise. */
+    /**
+     * Restarts phase 1 with the same ballot, because a newer configuration governs the next slots.
+     */
     private Candidate restartUnder(
             Configuration newest, Candidate before, Effects<PaxosMessage> effects) {
-        node.configurations().hear(newest, effects);
+        node.configurations().registerMembers(newest, effects);
         Candidate next =
                 new Candidate(
                         before.ballot(),
@@ -163,7 +169,7 @@ final class PreparePhase {
                         newest,
                         node.self());
         running = next;
-        next.ask(true, effects);
+        next.sendPrepare(true, effects);
         return next;
     }
 
@@ -184,15 +190,15 @@ final class PreparePhase {
     }
 
     /**
-     * A tick has passed: asks again at intervals.
+     * Handles a tick: resends requests at intervals.
      *
-     * @return false if the attempt has taken too long
+     * @return false if the attempt has timed out
      */
     boolean onTick(Effects<PaxosMessage> effects) {
         Candidate candidate = running;
         if (candidate == null || !node.acceptor().isDurable(candidate.promiseLsn())) {
-            // No voter was asked yet. Another ballot would need another promise on the same slow
-            // disk.
+            // No Prepare has been sent yet, since it waits for this node's promise to be durable. A
+            // new ballot would only wait for the same slow disk again.
             return true;
         }
         int ticks = candidate.tick();
@@ -203,7 +209,7 @@ final class PreparePhase {
             if (candidate.isPrepared()) {
                 fetch(effects);
             } else {
-                candidate.ask(true, effects);
+                candidate.sendPrepare(true, effects);
             }
         }
         return true;

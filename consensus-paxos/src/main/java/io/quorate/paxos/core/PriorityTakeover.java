@@ -8,19 +8,22 @@ import io.quorate.runtime.core.Priority;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Transfers leadership to the node with the highest priority, if it can lead. A leader below the
- * largest priority looks for nodes with a higher one, and chooses the best.
+ * Transfers leadership to the node with the highest priority, if it can lead. A leader whose
+ * priority is below the maximum polls its peers for a higher one, and picks the highest.
  */
 final class PriorityTakeover {
 
-    /** Election timeouts between two transfers, since a transfer may fail. */
+    /**
+     * The election timeouts between two transfers, so that a failing transfer is not retried
+     * constantly.
+     */
     private static final int PAUSE = 20;
 
     private final NodeState node;
     private final KnownLeader leader;
     private final LeadershipTransfer transfer;
     private final int priority;
-    private long askAt;
+    private long queryAt;
     private long ballot;
     private @Nullable NodeId best;
     private int bestPriority;
@@ -42,7 +45,7 @@ final class PriorityTakeover {
         int electionTicks = node.config().electionTicks();
         if (ballot != leading.ballot()) {
             ballot = leading.ballot();
-            askAt = now + electionTicks;
+            queryAt = now + electionTicks;
             best = null;
         }
         if (transfer.isRunning()) {
@@ -55,10 +58,10 @@ final class PriorityTakeover {
         NodeId successor = best;
         if (successor != null) {
             best = null;
-            askAt = now + (long) PAUSE * electionTicks;
+            queryAt = now + (long) PAUSE * electionTicks;
             transfer.begin(successor);
-        } else if (now >= askAt) {
-            askAt = now + electionTicks;
+        } else if (now >= queryAt) {
+            queryAt = now + electionTicks;
             for (NodeId peer : leading.peers().ids()) {
                 effects.send(peer, new PriorityQuery(ballot, priority));
             }
@@ -70,7 +73,9 @@ final class PriorityTakeover {
         return best != null && !transfer.isKept();
     }
 
-    /** A node could take over. The highest priority by the next tick wins. */
+    /**
+     * Records a node that could take over. The next tick picks the one with the highest priority.
+     */
     void onPriorityReply(NodeId from, PriorityReply reply) {
         Leadership leading = leader.own().orElse(null);
         int toBeat = best == null ? priority : bestPriority;

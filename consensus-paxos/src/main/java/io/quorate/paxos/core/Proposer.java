@@ -9,8 +9,8 @@ import io.quorate.runtime.Effects;
 import io.quorate.runtime.core.HeartbeatPace;
 
 /**
- * The work of this node while it leads: it proposes, keeps the others informed, and notices when it
- * cannot continue. {@link Roles} then decides on the next role.
+ * The proposer role, while this node leads: it proposes values, sends heartbeats, and detects when
+ * it cannot continue to lead. {@link Roles} then picks the next role.
  */
 final class Proposer {
 
@@ -22,16 +22,22 @@ final class Proposer {
     private final Reads reads;
     private final HeartbeatPace pace;
 
-    /** When to prepare again, since a voter has promised a higher ballot; 0 if none has. */
+    /**
+     * The tick at which to run phase 1 again, since a voter has promised a higher ballot; 0 if none
+     * has.
+     */
     private long prepareAgainAt;
 
-    /** When to step down, if this node is removed; 0 if it is not. */
+    /** The tick at which to step down, if this node was removed from the voters; otherwise 0. */
     private long leaveAt;
 
-    /** Whether a new voter was asked to lead since the last heartbeat. */
-    private boolean hasAsked;
+    /** Whether {@link LeadNow} was sent to a new voter since the last heartbeat. */
+    private boolean sentLeadNow;
 
-    /** Whether something was learned that was not looked at yet. */
+    /**
+     * Whether values were learned from other nodes that {@link #checkOvertaken} has not checked
+     * yet.
+     */
     private boolean learnedMeanwhile = true;
 
     Proposer(
@@ -58,15 +64,18 @@ final class Proposer {
 
     // ---- whether it can continue ----
 
-    /** Whether enough voters answer; always while members come into force. */
+    /**
+     * Whether an accept quorum is in contact. Always true while a chosen configuration is taking
+     * effect.
+     */
     boolean reachesQuorum() {
         return leadership.chosenNext().isPresent()
                 || leadership.reachesQuorum(node.clock().now(), node.config().electionTicks());
     }
 
     /**
-     * Whether it is time to prepare again, with a quorum that was in touch all the while. Says so
-     * once.
+     * Whether phase 1 is due again, and a quorum has stayed in contact. Returns true at most once
+     * for each {@link #prepareAgainIn}.
      */
     boolean takePrepareDue() {
         if (prepareAgainAt == 0 || node.clock().now() < prepareAgainAt) {
@@ -76,16 +85,16 @@ final class Proposer {
         return leadership.reachesQuorum(node.clock().now(), node.config().electionTicks() / 2);
     }
 
-    /** Whether this node lacks decided slots that no peer in reach has. */
+    /** Whether this node lacks decided slots that no reachable peer has. */
     boolean isStuck() {
         long now = node.clock().now();
-        int patience = node.config().electionTicks();
+        int electionTicks = node.config().electionTicks();
         return node.learner().decided() < leadership.floor()
-                && now % (4L * patience) == 0
-                && !leadership.peers().isKnown(leadership.floor(), now, patience);
+                && now % (4L * electionTicks) == 0
+                && !leadership.peers().isKnown(leadership.floor(), now, electionTicks);
     }
 
-    /** Whether this node does not vote under the members that are chosen. */
+    /** Whether this node does not vote in the newly chosen configuration. */
     boolean isRemoved() {
         return leadership.chosenNext().map(next -> !next.isVoter(node.self())).orElse(false);
     }
@@ -105,7 +114,7 @@ final class Proposer {
         return overtaken;
     }
 
-    /** Whether other members are decided than this leader works under or has proposed. */
+    /** Whether a newer configuration is decided that this leader has not proposed. */
     boolean isUnderOldMembers() {
         long version = node.configurations().current().version();
         boolean own =
@@ -113,12 +122,18 @@ final class Proposer {
         return version > leadership.configuration().version() && !own;
     }
 
-    /** Whether it leads on, and is about to prepare again above a higher promise. */
+    /**
+     * Whether this node is still leading, but will run phase 1 again because a voter has promised a
+     * higher ballot.
+     */
     boolean willPrepareAgain() {
         return prepareAgainAt != 0;
     }
 
-    /** A voter has promised a higher ballot. If no rival shows, this node prepares above it. */
+    /**
+     * Schedules phase 1 with a ballot above a voter's higher promise. It only runs if no rival
+     * takes over first.
+     */
     void prepareAgainIn(long ticks) {
         prepareAgainAt = node.clock().now() + ticks;
     }
@@ -131,8 +146,8 @@ final class Proposer {
         if (now % heartbeat == 0) {
             leadership.heartbeat(effects);
             leadership.resend(now, heartbeat, effects);
-            leadership.teach(node.acceptor(), effects);
-            transfer.askAgain(leadership.ballot(), effects);
+            leadership.sendConfiguration(node.acceptor(), effects);
+            transfer.resendLeadNow(leadership.ballot(), effects);
         }
         if (isRemoved()) {
             leave(now, effects);
@@ -141,7 +156,7 @@ final class Proposer {
         }
     }
 
-    /** How many of the next ticks do nothing, if no message comes. */
+    /** How many of the next ticks do nothing if no message arrives. */
     long quietTicks() {
         long now = node.clock().now();
         int heartbeat = pace.intervalTicks(now);
@@ -164,22 +179,26 @@ final class Proposer {
     }
 
     /**
-     * A leader that is removed stays until enough of the new voters know that they vote, and asks
-     * one of these to lead. If none of them leads in time, it steps down.
+     * A removed leader keeps leading until an accept quorum of the new voters knows the new
+     * configuration, and then transfers leadership to one of them. If none takes over in time, it
+     * steps down.
      */
     private void leave(long now, Effects<PaxosMessage> effects) {
         if (leaveAt == 0) {
             leaveAt = now + 4L * node.config().electionTicks();
         } else if (now < leaveAt && now % node.config().heartbeatTicks() == 0) {
-            hasAsked = false;
-            askSuccessor(effects);
+            sentLeadNow = false;
+            transferToSuccessor(effects);
         }
     }
 
-    /** Asks one of the new voters to lead, as soon as enough of them know that they vote. */
-    private void askSuccessor(Effects<PaxosMessage> effects) {
+    /**
+     * Sends {@link LeadNow} to one of the new voters, as soon as an accept quorum of them knows the
+     * new configuration.
+     */
+    private void transferToSuccessor(Effects<PaxosMessage> effects) {
         Configuration chosen = leadership.chosenNext().orElseThrow();
-        if (hasAsked || !leadership.peers().canLetGo(chosen, node.learner().decided())) {
+        if (sentLeadNow || !leadership.peers().isKnownToQuorum(chosen, node.learner().decided())) {
             return;
         }
         leadership.endLeases(effects);
@@ -188,12 +207,12 @@ final class Proposer {
                 .successor(chosen, node.clock().now(), node.config().electionTicks())
                 .ifPresent(
                         id -> {
-                            hasAsked = true;
+                            sentLeadNow = true;
                             effects.send(id, new LeadNow(leadership.ballot(), false));
                         });
     }
 
-    // ---- proposals and answers to them ----
+    // ---- proposals and replies ----
 
     void submit(long id, Bytes command, Effects<PaxosMessage> effects) {
         leadership.submit(id, command);
@@ -208,14 +227,14 @@ final class Proposer {
     }
 
     void onAccepted(NodeId from, Accepted accepted, Effects<PaxosMessage> effects) {
-        node.learner().heardOf(accepted.decided());
+        node.learner().observeDecided(accepted.decided());
         leadership.accepted(from, accepted, node.clock().now(), node.acceptor(), effects);
         if (!accepted.mayLead()) {
             transfer.declined(from, effects);
         }
     }
 
-    /** Something was learned from others, or may have been. */
+    /** Called when values may have been learned from other nodes. */
     void onLearned() {
         learnedMeanwhile = true;
     }
@@ -225,7 +244,9 @@ final class Proposer {
     void batchEnded(Effects<PaxosMessage> effects) {
         Learner learner = node.learner();
         memberChange.advance(leadership, learner.decided(), node.clock().now(), effects);
-        leadership.proposedNext().ifPresent(next -> node.configurations().hear(next, effects));
+        leadership
+                .proposedNext()
+                .ifPresent(next -> node.configurations().registerMembers(next, effects));
         assign(effects);
         if (hasWork()) {
             pace.busy(node.clock().now());
@@ -233,20 +254,20 @@ final class Proposer {
         leadership.startReads(learner.decided());
         leadership.flush(node.acceptor(), effects);
         leadership.countOwn(node.acceptor());
-        learner.heardOf(leadership.committed());
+        learner.observeDecided(leadership.committed());
         if (transfer.isRunning() && leadership.isSettled() && !learner.isBehind()) {
             leadership.endLeases(effects);
             transfer.proposalsAreChosen(leadership, effects);
         }
-        leadership.releaseReads((reader, position) -> reads.answer(reader, position, effects));
+        leadership.releaseReads((reader, position) -> reads.finish(reader, position, effects));
         if (isRemoved()) {
-            askSuccessor(effects);
+            transferToSuccessor(effects);
         }
     }
 
-    /** This node leads no more: refuses all that still wait for it. */
+    /** Refuses all waiting proposals and reads, because this node has stopped leading. */
     void end(ConsensusError notLeader, Effects<PaxosMessage> effects) {
         leadership.refuseWaiting(notLeader, effects);
-        leadership.reads().drain().forEach(reader -> reads.answer(reader, -1, effects));
+        leadership.reads().drain().forEach(reader -> reads.finish(reader, -1, effects));
     }
 }

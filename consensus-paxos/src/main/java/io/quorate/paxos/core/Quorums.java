@@ -16,12 +16,12 @@ import java.util.Map;
  * <p>Invariant: every prepare quorum shares a voter with every accept quorum. So a candidate learns
  * of every value that was chosen before.
  *
- * <p>An election needs a prepare quorum. A value is chosen, a leader confirmed, by an accept
- * quorum.
+ * <p>Electing a leader takes a prepare quorum. Choosing a value or confirming a leader takes an
+ * accept quorum.
  */
 public final class Quorums {
 
-    /** Sets are masks of this many bits. */
+    /** The most voters, since a set of voters is a bit mask in a long. */
     static final int VOTERS_MAX = 63;
 
     private final List<NodeId> voters;
@@ -74,13 +74,13 @@ public final class Quorums {
     }
 
     /**
-     * Quorums of a kind among these voters.
+     * Parses a quorum specification for these voters.
      *
      * <ul>
      *   <li>{@code majority}: more than half; with an even number of voters, from four on, half of
      *       them suffice to accept
-     *   <li>{@code simple:p,a}: any p prepare, any a accept; a ≥ 2, since with one a lost disk is
-     *       lost data
+     *   <li>{@code simple:p,a}: any p voters prepare, any a voters accept; a ≥ 2, since otherwise
+     *       one lost disk would lose data
      *   <li>{@code grid:RxC}: the voters in R ≥ 2 rows of C; a row prepares, a column accepts
      *   <li>{@code weighted:id=w,…}: more than half of the weight
      * </ul>
@@ -96,7 +96,7 @@ public final class Quorums {
         return QuorumRule.read(spec, new Among(List.copyOf(voters), spec));
     }
 
-    /** Makes the quorums among some voters. */
+    /** Creates the quorums of each kind for a list of voters. */
     private record Among(List<NodeId> voters, String spec) implements QuorumRule.Meaning<Quorums> {
 
         @Override
@@ -205,11 +205,11 @@ public final class Quorums {
 
     private boolean hasColumn(long mask) {
         for (int column = 0; column < columns; column++) {
-            boolean whole = true;
+            boolean complete = true;
             for (int i = column; i < voters.size(); i += columns) {
-                whole &= (mask & 1L << i) != 0;
+                complete &= (mask & 1L << i) != 0;
             }
-            if (whole) {
+            if (complete) {
                 return true;
             }
         }
@@ -243,7 +243,10 @@ public final class Quorums {
         return 31 * name.hashCode() + voters.hashCode();
     }
 
-    /** In the words of {@link QuorumRule}, for which half of the voters are no majority. */
+    /**
+     * The specification in the terms of {@link QuorumRule}. Its {@code majority} always means more
+     * than half, so an even group is described as {@code simple}.
+     */
     String rule() {
         int count = voters.size();
         return name.equals(QuorumRule.MAJORITY) && isHalfEnough(count)
@@ -251,7 +254,7 @@ public final class Quorums {
                 : name;
     }
 
-    /** As it was written. */
+    /** The specification as it was configured. */
     String name() {
         return name;
     }

@@ -10,20 +10,20 @@ import java.util.Optional;
 import java.util.function.LongPredicate;
 
 /**
- * Reads of a leader. Each waits for a round of messages that began after it came, and that shows
- * that this leader still led then.
+ * The reads that wait on the leader. Each waits for a round of messages that was sent after it
+ * arrived, whose replies confirm that this node still led then.
  */
 final class ReadRounds {
 
     /**
      * A read, and the node that requested it.
      *
-     * @param asker another node, which identifies the read by {@code life} and {@code id}; absent
-     *     for this node's own reads
+     * @param requester the follower that requested the read, which identifies it by its boot number
+     *     {@code life} and by {@code id}; absent for this node's own reads
      */
-    record Reader(long id, Optional<NodeId> asker, long life) {}
+    record Reader(long id, Optional<NodeId> requester, long life) {}
 
-    /** Receives readers that may continue. */
+    /** Receives each confirmed read with its read index. */
     @FunctionalInterface
     interface Release {
         void release(Reader reader, long position);
@@ -45,8 +45,8 @@ final class ReadRounds {
     }
 
     /**
-     * The waiting reads may continue at {@code position}, once a message with the number {@code
-     * seq} or a later one is answered.
+     * Starts a round for the waiting reads. They are released with the read index {@code position}
+     * once a quorum has acknowledged message {@code seq} or a later one.
      */
     void begin(long position, long seq) {
         if (!waiting.isEmpty()) {
@@ -62,7 +62,7 @@ final class ReadRounds {
         }
     }
 
-    /** Whether a message has to go out after that with {@code seq}. */
+    /** Whether a round waits for a message after {@code seq}, which therefore has to be sent. */
     boolean needRound(long seq) {
         return !rounds.isEmpty() && rounds.getLast().seq() > seq;
     }
@@ -74,7 +74,7 @@ final class ReadRounds {
         }
     }
 
-    /** All reads that are left; they will get no position. */
+    /** Removes and returns all remaining reads, which will get no read index. */
     List<Reader> drain() {
         List<Reader> left = new ArrayList<>();
         rounds.forEach(round -> left.addAll(round.readers()));

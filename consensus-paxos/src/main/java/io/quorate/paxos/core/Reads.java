@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** The reads that this node has received from its clients and from other nodes. */
+/** Serves the reads of this node's clients in every mode, and the read requests of other nodes. */
 final class Reads {
 
     private final NodeState node;
@@ -24,20 +24,25 @@ final class Reads {
     private final KnownLeader leader;
     private final LeasePromise leasePromise;
     private final Duration tick;
-    private final long life;
+    private final long bootId;
     private final PeerReads peerReads = new PeerReads();
 
     /**
-     * @param life a number that distinguishes this life of the node from its others
+     * @param bootId a random number that distinguishes this boot of the node from others
      */
-    Reads(NodeState node, KnownLeader leader, LeasePromise leasePromise, Duration tick, long life) {
+    Reads(
+            NodeState node,
+            KnownLeader leader,
+            LeasePromise leasePromise,
+            Duration tick,
+            long bootId) {
         this.node = node;
         this.config = node.config();
         this.clock = node.clock();
         this.leader = leader;
         this.leasePromise = leasePromise;
         this.tick = tick;
-        this.life = life;
+        this.bootId = bootId;
     }
 
     void onRequested(long id, ReadMode mode, Effects<PaxosMessage> effects) {
@@ -50,7 +55,7 @@ final class Reads {
         } else if (mode instanceof ReadMode.Lease && releaseUnderLease(id, effects)) {
             return;
         } else {
-            // The leader's answer is fresh enough for every mode.
+            // The leader's read index is fresh enough for every mode.
             readFromLeader(id, effects);
         }
     }
@@ -69,20 +74,20 @@ final class Reads {
     private void readFromLeader(long id, Effects<PaxosMessage> effects) {
         Leadership leading = leader.own().orElse(null);
         if (leading != null) {
-            leading.reads().add(new ReadRounds.Reader(id, Optional.empty(), life));
+            leading.reads().add(new ReadRounds.Reader(id, Optional.empty(), bootId));
         } else if (leader.id().isPresent() && leader.isActive()) {
             peerReads.askedLeader(id, clock.now() + 2L * config.electionTicks());
-            effects.send(leader.id().get(), new ReadIndex(life, id));
+            effects.send(leader.id().get(), new ReadIndex(bootId, id));
         } else {
             effects.refuse(id, leader.notLeader());
         }
     }
 
-    /** Answers a read with its position, or refuses it if that is -1. */
-    void answer(ReadRounds.Reader reader, long position, Effects<PaxosMessage> effects) {
-        if (reader.asker().isPresent()) {
+    /** Completes a read with its read index, or refuses it if that is -1. */
+    void finish(ReadRounds.Reader reader, long position, Effects<PaxosMessage> effects) {
+        if (reader.requester().isPresent()) {
             ReadIndexReply reply = new ReadIndexReply(reader.life(), reader.id(), position);
-            effects.send(reader.asker().get(), reply);
+            effects.send(reader.requester().get(), reply);
         } else if (position < 0) {
             effects.refuse(reader.id(), leader.notLeader());
         } else {
@@ -90,23 +95,24 @@ final class Reads {
         }
     }
 
-    void onReadIndex(NodeId from, ReadIndex ask, Effects<PaxosMessage> effects) {
+    void onReadIndex(NodeId from, ReadIndex request, Effects<PaxosMessage> effects) {
         Leadership leading = leader.own().orElse(null);
-        ReadRounds.Reader reader = new ReadRounds.Reader(ask.id(), Optional.of(from), ask.life());
+        ReadRounds.Reader reader =
+                new ReadRounds.Reader(request.id(), Optional.of(from), request.life());
         if (leading == null) {
-            answer(reader, -1, effects);
+            finish(reader, -1, effects);
         } else {
             leading.reads().add(reader);
         }
     }
 
     void onReadIndexReply(NodeId from, ReadIndexReply reply, Effects<PaxosMessage> effects) {
-        if (reply.life() != life || !peerReads.endLeaderRead(reply.id())) {
+        if (reply.life() != bootId || !peerReads.endLeaderRead(reply.id())) {
             return;
         }
-        node.learner().heardOf(reply.position());
-        ReadRounds.Reader reader = new ReadRounds.Reader(reply.id(), Optional.empty(), life);
-        answer(reader, reply.position(), effects);
+        node.learner().observeDecided(reply.position());
+        ReadRounds.Reader reader = new ReadRounds.Reader(reply.id(), Optional.empty(), bootId);
+        finish(reader, reply.position(), effects);
     }
 
     private void readFromQuorum(long id, Effects<PaxosMessage> effects) {
@@ -115,11 +121,11 @@ final class Reads {
         peerReads.askedQuorum(id, clock.now() + config.electionTicks(), current);
         for (NodeId voter : quorums.voters()) {
             if (!voter.equals(node.self())) {
-                effects.send(voter, new QuorumRead(life, id));
+                effects.send(voter, new QuorumRead(bootId, id));
             }
         }
         if (node.isVoter()) {
-            peerReads.add(node.self(), new QuorumReadReply(life, id, newestAccepted()));
+            peerReads.add(node.self(), new QuorumReadReply(bootId, id, newestAccepted()));
         }
     }
 
@@ -127,12 +133,12 @@ final class Reads {
         return Math.max(node.acceptor().slots().newest(), node.learner().decided());
     }
 
-    void onQuorumRead(NodeId from, QuorumRead ask, Effects<PaxosMessage> effects) {
-        effects.send(from, new QuorumReadReply(ask.life(), ask.id(), newestAccepted()));
+    void onQuorumRead(NodeId from, QuorumRead request, Effects<PaxosMessage> effects) {
+        effects.send(from, new QuorumReadReply(request.life(), request.id(), newestAccepted()));
     }
 
     void onQuorumReadReply(NodeId from, QuorumReadReply reply, Effects<PaxosMessage> effects) {
-        if (reply.life() == life) {
+        if (reply.life() == bootId) {
             peerReads.add(from, reply);
         }
     }
@@ -147,7 +153,10 @@ final class Reads {
         }
     }
 
-    /** Whether this node has heard from the leader, or as the leader from a quorum. */
+    /**
+     * Whether this node had contact with the leader, or as the leader with an accept quorum, within
+     * {@code ticks}.
+     */
     private boolean hadContactWithin(long ticks) {
         Leadership leading = leader.own().orElse(null);
         return leading != null
@@ -166,12 +175,12 @@ final class Reads {
         return peerReads.isEmpty();
     }
 
-    /** The last leader will not answer any more. */
+    /** Refuses the reads that wait for the previous leader. */
     void leaderIsGone(Effects<PaxosMessage> effects) {
         peerReads.drainLeaderReads().forEach(id -> effects.refuse(id, leader.notLeader()));
     }
 
-    /** Answers the quorum reads whose slots are decided. */
+    /** Releases the quorum reads whose slots are decided. */
     void release(Effects<PaxosMessage> effects) {
         List<Long> again =
                 peerReads.release(

@@ -1,6 +1,5 @@
 package io.quorate.paxos.core;
 
-
 import io.quorate.api.NodeId;
 import io.quorate.paxos.core.PaxosMessage.Accept;
 import io.quorate.paxos.core.PaxosMessage.Accepted;
@@ -112,8 +111,8 @@ record Receiver(
     // ---- reads ----
 
     @Override
-    public void onReadIndex(NodeId from, ReadIndex ask, Effects<PaxosMessage> effects) {
-        reads.onReadIndex(from, ask, effects);
+    public void onReadIndex(NodeId from, ReadIndex request, Effects<PaxosMessage> effects) {
+        reads.onReadIndex(from, request, effects);
     }
 
     @Override
@@ -122,8 +121,8 @@ record Receiver(
     }
 
     @Override
-    public void onQuorumRead(NodeId from, QuorumRead ask, Effects<PaxosMessage> effects) {
-        reads.onQuorumRead(from, ask, effects);
+    public void onQuorumRead(NodeId from, QuorumRead request, Effects<PaxosMessage> effects) {
+        reads.onQuorumRead(from, request, effects);
     }
 
     @Override

@@ -3,7 +3,7 @@ package io.quorate.paxos.core;
 import io.quorate.api.Bytes;
 import io.quorate.api.RecordSummary;
 
-/** A summary of a log record, for people. */
+/** Summarizes a log record in human-readable form. */
 public final class RecordText implements Records.Reader {
 
     private String kind = "record";

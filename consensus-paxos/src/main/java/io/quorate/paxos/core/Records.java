@@ -8,7 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The records that a node writes to its log, as bytes. */
+/** The encoding of log records. */
 final class Records {
 
     private static final byte PROMISED = 1;
@@ -21,7 +21,7 @@ final class Records {
 
     /** Receives the contents of records. */
     interface Reader {
-        /** Nothing below this ballot will be accepted. */
+        /** The acceptor has promised to accept nothing below this ballot. */
         void promised(long ballot);
 
         /** A value was accepted in its ballot. */
@@ -31,7 +31,8 @@ final class Records {
         void chosen(Item item);
 
         /**
-         * Replaces all earlier records.
+         * A checkpoint, which lets earlier records be released unless they hold a value that is
+         * still kept.
          *
          * @param trimmed the slots up to this one are not kept
          * @param decided the values kept up to this slot are the chosen ones
@@ -99,7 +100,7 @@ final class Records {
                         .array());
     }
 
-    /** A record of the same kind as one that has values, with these instead. */
+    /** Encodes a record of the same kind as {@code record}, with other items. */
     static Bytes withItems(Bytes record, List<Item> items) {
         return items(record.get(0), items);
     }

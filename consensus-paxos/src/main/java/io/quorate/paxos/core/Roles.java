@@ -21,12 +21,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether this node follows, prepares or leads. Every change of that happens here:
+ * The role of this node: it follows, prepares (phase 1) or leads (phase 2). Every change of role
+ * happens here:
  *
  * <ul>
- *   <li>to prepare: a prepare quorum would support it, or the leader has asked it to lead
+ *   <li>to prepare: a prepare quorum has granted its probe, or the leader has sent {@link LeadNow}
  *   <li>to lead: a prepare quorum has promised its ballot, and no value is missing
- *   <li>to follow another node: it proposes in a ballot that is not below the promise
+ *   <li>to follow another node: that node proposes in a ballot that is not below the promise
  *   <li>to follow no leader: a higher ballot is promised, or this node cannot continue to prepare
  *       or lead
  * </ul>
@@ -47,7 +48,7 @@ final class Roles {
     private final MemberChange memberChange;
     private final Reads reads;
 
-    /** The work of a leader; null while this node does not lead. */
+    /** The proposer role; null while this node does not lead. */
     private @Nullable Proposer proposer;
 
     Roles(
@@ -103,9 +104,10 @@ final class Roles {
     }
 
     /**
-     * Promises a new ballot of this node, and asks the voters for their promises.
+     * Promises a new ballot of this node, and starts phase 1.
      *
-     * @param released the ballot whose leader requested it, or {@link Ballot#NONE}
+     * @param released the ballot of the leader that is transferring leadership to this node, or
+     *     {@link Ballot#NONE}
      */
     private void prepare(long released, Effects<PaxosMessage> effects) {
         long ballot = timer.nextBallot();
@@ -115,7 +117,7 @@ final class Roles {
                 ballot,
                 node.acceptor().promised());
         stepDown("campaigns with ballot " + Ballot.text(ballot), effects);
-        timer.heardOf(ballot);
+        timer.observeBallot(ballot);
         node.acceptor().promise(ballot, effects);
         effects.event(
                 EngineEvent.Kind.ROLE_CHANGED,
@@ -124,7 +126,7 @@ final class Roles {
         preparing.begin(ballot, released, effects);
     }
 
-    /** Leads as soon as promises and values suffice. */
+    /** Advances phase 1, and starts to lead once it is complete. */
     void leadIfPrepared(Effects<PaxosMessage> effects) {
         switch (preparing.advance(proposer != null, effects)) {
             case OPEN -> {}
@@ -146,7 +148,7 @@ final class Roles {
         long now = node.clock().now();
         if (proposer != null) {
             proposer.leadership().enter(won, plan, now);
-            node.learner().heardOf(won.base());
+            node.learner().observeDecided(won.base());
             return;
         }
         Leadership started = new Leadership(won, node.config(), node.self(), leasePromise);
@@ -154,7 +156,7 @@ final class Roles {
         proposer = new Proposer(node, started, transfer, takeover, memberChange, reads, pace);
         leader.becomes(started);
         transfer.leaderIs(leader.id(), "the node leads again", effects);
-        node.learner().heardOf(won.base());
+        node.learner().observeDecided(won.base());
         effects.event(
                 EngineEvent.Kind.LEADER_CHANGED,
                 node.learner().decided(),
@@ -170,9 +172,9 @@ final class Roles {
     // ---- time ----
 
     /**
-     * Time passes.
+     * Handles a tick.
      *
-     * @param installing whether a snapshot is on its way to this node
+     * @param installing whether this node is receiving a snapshot
      */
     void onTick(boolean installing, Effects<PaxosMessage> effects) {
         Proposer leading = proposer;
@@ -208,7 +210,7 @@ final class Roles {
         }
     }
 
-    /** How many of the next ticks do nothing here, if no message comes. */
+    /** How many of the next ticks do nothing here if no message arrives. */
     long quietTicks() {
         if (preparing.isRunning()) {
             return 0;
@@ -244,9 +246,12 @@ final class Roles {
         }
     }
 
-    /** A voter has promised a higher ballot than the one this node leads or prepares with. */
+    /**
+     * Handles a voter's report that it has promised a higher ballot than the one this node leads or
+     * prepares with.
+     */
     void onNack(Nack nack, Effects<PaxosMessage> effects) {
-        timer.heardOf(nack.promised());
+        timer.observeBallot(nack.promised());
         if (proposer != null && nack.ballot() == proposer.leadership().ballot()) {
             if (proposer.isRemoved()) {
                 stepDown("does not vote any more", effects);
@@ -263,7 +268,7 @@ final class Roles {
                 && ballot != Ballot.NONE;
     }
 
-    /** The leader asks this node to lead. */
+    /** Starts phase 1 at once, if the current leader is transferring leadership to this node. */
     void onLeadNow(NodeId from, LeadNow request, Effects<PaxosMessage> effects) {
         if (node.isVoter()
                 && Priority.mayLead(node.config().priority())
@@ -274,7 +279,7 @@ final class Roles {
         }
     }
 
-    // ---- the rest of a batch ----
+    // ---- proposals, and the end of a batch ----
 
     void onProposed(long id, Bytes command, Effects<PaxosMessage> effects) {
         if (proposer == null) {
@@ -284,7 +289,9 @@ final class Roles {
         }
     }
 
-    /** Something was learned that may show that another leader came after this node. */
+    /**
+     * Called when values were learned from other nodes. They may show that a later leader exists.
+     */
     void onLearned() {
         if (proposer != null) {
             proposer.onLearned();
@@ -292,9 +299,9 @@ final class Roles {
     }
 
     /**
-     * Everything of a batch was taken.
+     * Called after the last input of a batch.
      *
-     * @return false if this node led, and another leader came after it
+     * @return false if this node has just stepped down because a later leader exists
      */
     boolean batchEnded(Effects<PaxosMessage> effects) {
         Proposer leading = proposer;
@@ -314,7 +321,7 @@ final class Roles {
         return true;
     }
 
-    /** Members may have been decided. */
+    /** Reacts to a configuration that may just have been decided. */
     void followMembers(Effects<PaxosMessage> effects) {
         if (proposer == null) {
             leadIfPrepared(effects);

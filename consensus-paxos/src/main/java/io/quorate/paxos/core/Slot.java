@@ -19,15 +19,15 @@ final class Slot {
     long digest;
     int size;
 
-    /** Absent when it is only in the log. */
+    /** The value; null if it was evicted from memory, and is only in the log. */
     @Nullable Value value;
 
     /** The LSN of the newest record that has the value. */
     long lsn;
 
     /**
-     * With this record durable, no restart can bring another value back that was here before; 0 if
-     * there was none.
+     * The LSN of the record that replaced an earlier, different value in this slot; 0 if there was
+     * none. Until it is durable, a restart could bring the earlier value back.
      */
     long settledLsn;
 

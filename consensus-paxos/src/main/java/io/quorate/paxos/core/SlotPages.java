@@ -10,8 +10,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Slots by their numbers, in pages: neighbours are found without a search, and a slot far from all
- * others costs one page, not the space between.
+ * A sparse array of slots, stored in pages. Neighbouring slots are found without a search, and a
+ * slot far from all others costs only one page.
  */
 final class SlotPages {
 
@@ -21,7 +21,7 @@ final class SlotPages {
     private final TreeMap<Long, @Nullable Slot[]> pages = new TreeMap<>();
     private long newest;
 
-    /** The page that was used last: -1 and empty if it is not there any more. */
+    /** A cache of the page that was used last; -1 and empty if there is none. */
     private long nearNumber = -1;
 
     private @Nullable Slot[] near = {};
@@ -40,7 +40,7 @@ final class SlotPages {
         return (int) number & (SIZE - 1);
     }
 
-    /** If there is this page, it is the one used last from now on. */
+    /** Whether a page exists. If so, it becomes the cached page {@link #near}. */
     private boolean hasPage(long number) {
         if (number == nearNumber) {
             return true;
@@ -85,8 +85,8 @@ final class SlotPages {
     /** Drops all slots up to {@code number}, and passes each to {@code dropped}. */
     void dropUpTo(long number, Consumer<Slot> dropped) {
         between(0, number).forEach(dropped);
-        Map<Long, @Nullable Slot[]> whole = pages.headMap(number >> BITS);
-        whole.clear();
+        Map<Long, @Nullable Slot[]> earlier = pages.headMap(number >> BITS);
+        earlier.clear();
         nearNumber = -1;
         near = new Slot[0];
         if (hasPage(number >> BITS)) {

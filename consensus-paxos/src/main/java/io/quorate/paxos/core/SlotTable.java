@@ -5,8 +5,8 @@ import static io.quorate.runtime.Invariant.check;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The slots that a node keeps, with holes. Values that were handed to the state machine leave
- * memory when there are too many; the log still has them.
+ * The slots that a node keeps; there may be holes between them. Values that were handed to the
+ * state machine are evicted from memory when the cache is full, and stay in the log.
  */
 final class SlotTable {
 
@@ -37,17 +37,17 @@ final class SlotTable {
         return slots.newest();
     }
 
-    /** Those from {@code first} to {@code last}, in order. */
+    /** The slots from {@code first} to {@code last}, in order. */
     Iterable<Slot> between(long first, long last) {
         return slots.between(first, last);
     }
 
-    /** Those from {@code first} on, in order. */
+    /** The slots from {@code first} on, in order. */
     Iterable<Slot> from(long first) {
         return slots.between(first, slots.newest());
     }
 
-    /** Bytes of values that are not decided yet. */
+    /** The size of the values that are not decided yet. */
     long openBytes() {
         return openBytes;
     }
@@ -73,7 +73,7 @@ final class SlotTable {
         }
     }
 
-    /** The next slot is decided: from now on its value may leave memory. */
+    /** Records that the next slot is decided. From now on its value may be evicted. */
     void decided(Slot slot) {
         check(slot.number == decided + 1, "no gaps: slot %d after %d", slot.number, decided);
         decided = slot.number;
@@ -93,8 +93,8 @@ final class SlotTable {
     }
 
     /**
-     * No node is known to need decided values below {@code number}: all but the newest of them
-     * leave memory, since long-lived values cost time in garbage collection.
+     * Evicts decided values below {@code number}, which no node is known to need, except for the
+     * newest ones. Long-lived values would slow down garbage collection.
      */
     void forgetBelow(long number) {
         while (cachedBytes > RECENT_BYTES && evictNext < Math.min(number, decided + 1)) {
@@ -102,7 +102,10 @@ final class SlotTable {
         }
     }
 
-    /** All slots up to {@code number} are decided, including those that are missing here. */
+    /**
+     * Records that all slots up to {@code number} are decided, including those that are missing
+     * here.
+     */
     void decidedUpTo(long number) {
         for (Slot slot : between(decided + 1, number)) {
             if (slot.value != null) {
@@ -123,7 +126,10 @@ final class SlotTable {
         evictNext = Math.max(evictNext, number + 1);
     }
 
-    /** The oldest record that any slot still needs; {@code otherwise} if there are no slots. */
+    /**
+     * The LSN of the oldest record that any slot still needs, or {@code otherwise} if that is
+     * lower.
+     */
     long oldestLsn(long otherwise) {
         long oldest = otherwise;
         for (Slot slot : from(0)) {

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** How a node stands, for people and machines that watch it. */
+/** Builds the status of a node, as data and as text. */
 final class StatusReport {
 
     private final NodeState node;
@@ -90,12 +90,12 @@ final class StatusReport {
         if (learner.isBehind()) {
             text.append("; slot ").append(learner.firstMissing());
             text.append(" is missing of ").append(learner.known());
-            text.append(catchUp.isInstalling() ? ", a snapshot is on its way" : "");
+            text.append(catchUp.isInstalling() ? ", a snapshot is being received" : "");
         }
         return text.append("; quorum ").append(shown().quorums().name()).toString();
     }
 
-    /** The obstacle to its progress, if there is one. */
+    /** Describes what the node is waiting for. */
     private String awaited() {
         Leadership leading = leader.own().orElse(null);
         if (leading != null) {

@@ -4,7 +4,7 @@ import io.quorate.api.NodeId;
 import io.quorate.runtime.core.LeasePromise;
 
 /**
- * Decides which nodes this one may support as leaders.
+ * Decides which candidates this node may promise a ballot to, given its lease promise.
  *
  * <p>Invariant: while its lease promise lasts, it supports only the node whose ballot it has
  * promised, or the successor that this leader has named.
@@ -24,7 +24,8 @@ final class Support {
     /**
      * Whether this node may promise a ballot of {@code candidate}.
      *
-     * @param released the ballot whose leader has named it as its successor, or {@link Ballot#NONE}
+     * @param released the ballot of the leader that has named the candidate as its successor, or
+     *     {@link Ballot#NONE}
      */
     boolean isAllowed(NodeId candidate, long released) {
         long promised = acceptor.promised();

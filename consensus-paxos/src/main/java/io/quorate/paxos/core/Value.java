@@ -9,13 +9,16 @@ public final class Value {
 
     /** The kinds of values. */
     public enum Kind {
-        /** Nothing: fills a slot in which no value can have been chosen before. */
+        /** A no-op, which fills a slot in which no value can have been chosen before. */
         NOOP(0),
         /** A client's command. */
         COMMAND(1),
-        /** The first new slot of a leader: all slots before it are complete. */
+        /**
+         * The first new value of a leader. Once it is decided, the leader has recovered all earlier
+         * slots.
+         */
         BARRIER(2),
-        /** Other members, from the next slot on. */
+        /** A new configuration, which governs the following slots. */
         CONFIGURATION(3);
 
         private final int code;
@@ -47,7 +50,10 @@ public final class Value {
 
     public static final Value NOOP = new Value(Kind.NOOP, Bytes.EMPTY);
 
-    /** Around a command in a message or record: slot, ballot, kind, sizes. */
+    /**
+     * An estimate of the bytes that a message or record adds to a value, for its slot, ballot, kind
+     * and lengths.
+     */
     static final int OVERHEAD_BYTES = 64;
 
     private final Kind kind;
@@ -71,7 +77,7 @@ public final class Value {
         return new Value(Kind.COMMAND, command);
     }
 
-    /** The barrier of a leader: no two leaders have the same. */
+    /** The barrier of a leader. It contains the ballot, so it is unique. */
     public static Value barrier(long ballot) {
         byte[] bytes = new byte[Long.BYTES];
         for (int i = 0; i < bytes.length; i++) {
@@ -88,7 +94,7 @@ public final class Value {
         return payload;
     }
 
-    /** Two checksums of different polynomials side by side. */
+    /** A 64-bit digest: the CRC32C in the upper half, and the CRC32 in the lower. */
     long digest() {
         if (!hasDigest) {
             CRC32C upper = new CRC32C();

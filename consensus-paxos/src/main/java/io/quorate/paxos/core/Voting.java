@@ -18,7 +18,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The answers of this node to candidates and leaders. */
+/**
+ * Handles the requests of candidates and leaders to this node's acceptor, and sends the replies.
+ */
 final class Voting {
 
     private final NodeState node;
@@ -28,8 +30,8 @@ final class Voting {
     private final LeasePromise leasePromise;
     private final ElectionTimer timer;
     private final Roles roles;
-    private long heardBallot;
-    private long heardSeq;
+    private long lastBallot;
+    private long lastSeq;
 
     Voting(
             NodeState node,
@@ -48,14 +50,14 @@ final class Voting {
 
     void onPrepare(NodeId from, Prepare prepare, Effects<PaxosMessage> effects) {
         long ballot = prepare.ballot();
-        timer.heardOf(ballot);
+        timer.observeBallot(ballot);
         if (ballot < acceptor.promised()) {
             effects.send(from, new Nack(ballot, acceptor.promised()));
             return;
         }
         if (ballot > acceptor.promised()) {
             if (!support.isAllowed(from, prepare.released())) {
-                // It asks again.
+                // The lease promise forbids it for now. The candidate will resend its Prepare.
                 return;
             }
             roles.follow(Optional.empty(), "promised ballot " + Ballot.text(ballot), effects);
@@ -70,7 +72,7 @@ final class Voting {
                         node.configurations().current()));
     }
 
-    /** A candidate needs values that this node has reported. */
+    /** Sends a candidate the values that it requests from this node's report. */
     void onFetch(NodeId from, Fetch fetch, Effects<PaxosMessage> effects) {
         List<Item> items = new ArrayList<>();
         long bytes = 0;
@@ -90,7 +92,7 @@ final class Voting {
 
     void onAccept(NodeId from, Accept accept, Effects<PaxosMessage> effects) {
         long ballot = accept.ballot();
-        timer.heardOf(ballot);
+        timer.observeBallot(ballot);
         learner.committed(ballot, accept.base(), accept.committed());
         if (ballot < acceptor.promised()) {
             learner.advance(effects);
@@ -98,31 +100,32 @@ final class Voting {
             return;
         }
         boolean newPromise = ballot > acceptor.promised();
-        if (ballot != heardBallot || accept.seq() > heardSeq) {
-            heardBallot = ballot;
-            heardSeq = accept.seq();
+        if (ballot != lastBallot || accept.seq() > lastSeq) {
+            lastBallot = ballot;
+            lastSeq = accept.seq();
             leasePromise.make(node.clock().now());
             roles.follow(Optional.of(from), "follows ballot " + Ballot.text(ballot), effects);
         }
         List<Long> accepted = acceptor.accept(ballot, accept.items(), effects);
-        node.configurations().hear(accept.items(), effects);
+        node.configurations().registerMembers(accept.items(), effects);
         for (long slot : accepted) {
             learner.accepted(slot, ballot);
         }
         learner.advance(effects);
         if (newPromise || !accepted.isEmpty()) {
-            effects.sendWhenDurable(from, answer(accept, accepted, leasePromise.millis()));
+            effects.sendWhenDurable(from, reply(accept, accepted, leasePromise.millis()));
         } else {
-            // Leases rely on it: after a restart this voter must make it to the same leader.
+            // Give a lease promise only if the ballot's promise is durable: after a restart, this
+            // voter must still be bound to the same leader.
             long millis = acceptor.isPromiseDurable() ? leasePromise.millis() : 0;
-            effects.send(from, answer(accept, accepted, millis));
+            effects.send(from, reply(accept, accepted, millis));
         }
     }
 
-    private Accepted answer(Accept accept, List<Long> accepted, long promiseMillis) {
+    private Accepted reply(Accept accept, List<Long> accepted, long promiseMillis) {
         check(
                 accept.ballot() == acceptor.promised(),
-                "only accepted slots are confirmed: answers %d, promised %d",
+                "only accepted slots are confirmed: replies to %d, promised %d",
                 accept.ballot(),
                 acceptor.promised());
         return new Accepted(

@@ -1,8 +1,8 @@
 /**
- * Multi-Paxos as a deterministic object, without threads, clock, input or output.
+ * Multi-Paxos as a deterministic state machine, without threads, clocks or I/O.
  *
- * <p>{@code PaxosCore} is the entry point. It connects the parts, and passes each message and event
- * to the part that handles it.
+ * <p>{@code PaxosCore} is the entry point. It connects the parts, and passes each input to the part
+ * that handles it. {@code Receiver} does that for messages.
  */
 @NullMarked
 package io.quorate.paxos.core;

@@ -14,49 +14,53 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * A node that tries to become leader (§5.2). With pre-vote it first asks whether it could win,
- * still in its old term (§9.6 of the dissertation).
+ * The candidate role (§5.2). With pre-vote, the node is first a pre-candidate: it checks whether it
+ * could win, without leaving its current term (§9.6 of the dissertation).
  *
- * <p>Invariant: a vote counts once for each voter, and only one given in this term.
+ * <p>Invariant: each voter counts once, and only with a vote that it cast in this term.
  */
 final class Candidate implements Role {
 
     private final RaftNode node;
-    private final boolean asking;
+    private final boolean isPreVote;
     private final long ownVoteLsn;
     private final Map<NodeId, Boolean> votes = new TreeMap<>();
     private final long timeoutTicks;
     private long elapsedTicks;
 
-    private Candidate(RaftNode node, boolean asking, long ownVoteLsn) {
+    private Candidate(RaftNode node, boolean isPreVote, long ownVoteLsn) {
         this.node = node;
-        this.asking = asking;
+        this.isPreVote = isPreVote;
         this.ownVoteLsn = ownVoteLsn;
         this.timeoutTicks = node.drawElectionTimeout();
     }
 
-    /** Asks whether it could win. */
-    static Candidate asking(RaftNode node) {
+    /** A pre-candidate, which sends {@link PreVote}. */
+    static Candidate forPreVote(RaftNode node) {
         return new Candidate(node, true, 0);
     }
 
     /**
-     * Asks for votes.
+     * A candidate, which sends {@link RequestVote}.
      *
-     * @param ownVoteLsn the record with its vote for itself
+     * @param ownVoteLsn the LSN of the record with the node's vote for itself
      */
-    static Candidate electing(RaftNode node, long ownVoteLsn) {
+    static Candidate forElection(RaftNode node, long ownVoteLsn) {
         return new Candidate(node, false, ownVoteLsn);
     }
 
-    void askForVotes(boolean transfer, Effects<RaftMessage> effects) {
+    void requestVotes(boolean transfer, Effects<RaftMessage> effects) {
         RaftLog log = node.log();
         RaftMessage question =
-                asking
+                isPreVote
                         ? new PreVote(node.term() + 1, log.lastIndex(), log.lastTerm())
                         : new RequestVote(node.term(), log.lastIndex(), log.lastTerm(), transfer);
-        long newTerm = asking ? node.term() + 1 : node.term();
-        check(log.lastTerm() < newTerm, "asks for term %d, has %d", newTerm, log.lastTerm());
+        long newTerm = isPreVote ? node.term() + 1 : node.term();
+        check(
+                log.lastTerm() < newTerm,
+                "campaigns for term %d with an entry of term %d",
+                newTerm,
+                log.lastTerm());
         for (NodeId voter : node.configuration().membership().voters()) {
             if (!voter.equals(node.self())) {
                 question.sendTo(voter, effects);
@@ -67,7 +71,7 @@ final class Candidate implements Role {
 
     @Override
     public String name() {
-        return asking ? "pre-candidate" : "candidate";
+        return isPreVote ? "pre-candidate" : "candidate";
     }
 
     @Override
@@ -76,7 +80,7 @@ final class Candidate implements Role {
     }
 
     @Override
-    public boolean isLed() {
+    public boolean hasLiveLeader() {
         return false;
     }
 
@@ -88,7 +92,8 @@ final class Candidate implements Role {
     @Override
     public void onTick(Effects<RaftMessage> effects) {
         if (!node.journal().isDurable(ownVoteLsn)) {
-            // No voter was asked yet. Another term would need another vote on the same slow disk.
+            // No RequestVote has been sent yet, since it waits for this node's vote to be durable.
+            // A new term would only wait for the same slow disk again.
             return;
         }
         elapsedTicks++;
@@ -111,8 +116,8 @@ final class Candidate implements Role {
     @Override
     public void onPreVoteReply(
             NodeId from, RaftMessage.PreVoteReply reply, Effects<RaftMessage> effects) {
-        boolean mine = !reply.voteGranted() || reply.term() == node.term() + 1;
-        if (asking && mine) {
+        boolean isCurrent = !reply.voteGranted() || reply.term() == node.term() + 1;
+        if (isPreVote && isCurrent) {
             count(from, reply.voteGranted(), effects);
         }
     }
@@ -120,7 +125,7 @@ final class Candidate implements Role {
     @Override
     public void onRequestVoteReply(
             NodeId from, RaftMessage.RequestVoteReply reply, Effects<RaftMessage> effects) {
-        if (!asking) {
+        if (!isPreVote) {
             count(from, reply.voteGranted(), effects);
         }
     }
@@ -137,7 +142,7 @@ final class Candidate implements Role {
 
     private void win(Effects<RaftMessage> effects) {
         check(node.role() == this, "an election is won after it is over");
-        if (asking) {
+        if (isPreVote) {
             node.elect(false, effects);
         } else {
             boolean durable = node.journal().isDurable(ownVoteLsn);
@@ -149,7 +154,7 @@ final class Candidate implements Role {
     @Override
     public void checkInvariants() {
         check(
-                asking || node.terms().hasVotedFor(node.self()),
+                isPreVote || node.terms().hasVotedFor(node.self()),
                 "a candidate has voted for another node in its term");
     }
 

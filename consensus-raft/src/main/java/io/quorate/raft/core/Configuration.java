@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The members of the group from one entry of the log on. While voters change it is joint: it has
- * the new members and the old ones (§6).
+ * The members of the group, as set by one log entry. While the voters change, the configuration is
+ * joint: it has both the new and the old members (§6).
  */
 final class Configuration {
 
@@ -26,7 +26,7 @@ final class Configuration {
     private final JointQuorum quorum;
 
     /**
-     * @param index the index of its entry, 0 for the one that the group was started with
+     * @param index the index of its entry, 0 for the group's initial configuration
      * @param members the members, or the new members if it is joint
      * @param outgoing the old members; empty if it is not joint
      * @throws IllegalArgumentException if these members contradict each other, or are too many for
@@ -62,13 +62,13 @@ final class Configuration {
     private static Membership union(long index, List<Member> members, List<Member> outgoing) {
         List<Member> all = new ArrayList<>(members);
         for (Member old : outgoing) {
-            int place = indexOf(all, old.id());
-            if (place < 0) {
+            int at = indexOf(all, old.id());
+            if (at < 0) {
                 all.add(old);
-            } else if (old.isVoter() && !all.get(place).isVoter()) {
-                Member now = all.get(place);
+            } else if (old.isVoter() && !all.get(at).isVoter()) {
+                Member now = all.get(at);
                 all.set(
-                        place,
+                        at,
                         new Member(
                                 now.id(), now.address(), now.clientAddress(), Member.Role.VOTER));
             }
@@ -114,8 +114,8 @@ final class Configuration {
     }
 
     /**
-     * All members, and those of {@code others} whose address no member has taken: a node whose log
-     * is behind must be able to answer the nodes in its own configuration.
+     * The members, plus those of {@code others} whose ID and address no member uses. A node whose
+     * log is behind must still be able to reply to the nodes in its config file.
      */
     Membership reachable(List<Member> others) {
         List<Member> all = new ArrayList<>(membership.members());
@@ -200,7 +200,7 @@ final class Configuration {
     /**
      * Reads the bytes of {@link #encode}.
      *
-     * @throws IllegalArgumentException if the bytes are no configuration
+     * @throws IllegalArgumentException if the bytes are not a configuration
      */
     static Configuration decode(Bytes bytes) {
         ByteBuffer in = bytes.asByteBuffer();

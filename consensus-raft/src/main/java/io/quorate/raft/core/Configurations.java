@@ -8,7 +8,7 @@ import java.util.Iterator;
 
 /**
  * The configurations of the log. A node always uses the newest one in its log, committed or not
- * (§6); should its entry be cut off, the one before is in force again.
+ * (§6); if its entry is truncated, the previous one is in effect again.
  */
 final class Configurations {
 
@@ -23,7 +23,7 @@ final class Configurations {
     }
 
     /**
-     * The configuration in force at {@code index}. Configurations before the newest compaction are
+     * The configuration in effect at {@code index}. Configurations before the newest compaction are
      * unknown.
      */
     Configuration at(long index) {
@@ -47,32 +47,32 @@ final class Configurations {
         known.addLast(configuration);
     }
 
-    /** Entries from {@code index} on are cut off. */
+    /** Drops the configurations of the entries from {@code index} on, which are truncated. */
     void truncateFrom(long index) {
         while (known.size() > 1 && known.getLast().index() >= index) {
             known.removeLast();
         }
     }
 
-    /** Replaces all up to {@code index} by the one in force there. */
-    void startAt(long index, Configuration inForce) {
+    /** Replaces all configurations up to {@code index} by the one in effect there. */
+    void startAt(long index, Configuration inEffect) {
         check(
-                inForce.index() <= index,
+                inEffect.index() <= index,
                 "a configuration of entry %d is in force at %d",
-                inForce.index(),
+                inEffect.index(),
                 index);
         while (!known.isEmpty() && known.getFirst().index() <= index) {
             known.removeFirst();
         }
-        known.addFirst(inForce);
+        known.addFirst(inEffect);
     }
 
-    /** Forgets configurations older than the one in force at {@code index}. */
+    /** Forgets configurations older than the one in effect at {@code index}. */
     void forgetBefore(long index) {
-        Configuration inForce = known.removeFirst();
+        Configuration inEffect = known.removeFirst();
         while (!known.isEmpty() && known.getFirst().index() <= index) {
-            inForce = known.removeFirst();
+            inEffect = known.removeFirst();
         }
-        known.addFirst(inForce);
+        known.addFirst(inEffect);
     }
 }

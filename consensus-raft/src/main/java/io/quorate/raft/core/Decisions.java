@@ -7,7 +7,7 @@ import java.util.List;
 
 /**
  * Hands committed entries to the state machine: in order, only when they are durable on this node,
- * and only as many as it can soon apply.
+ * and only up to a limit of bytes that are not applied yet.
  *
  * <p>Since only durable entries are applied, the log of a restarted node has every entry that its
  * state machine contains.
@@ -31,6 +31,7 @@ final class Decisions {
         this.aheadBytesMax = aheadBytesMax;
     }
 
+    /** The index of the last entry that was handed to the state machine. */
     long handed() {
         return handed;
     }
@@ -40,8 +41,8 @@ final class Decisions {
     }
 
     /**
-     * The state machine contains everything up to {@code position}, from a snapshot or its own
-     * storage.
+     * Records that the state machine contains everything up to {@code position}, from a snapshot or
+     * from its own storage.
      */
     void jumpTo(long position) {
         applied = Math.max(applied, position);
@@ -78,7 +79,7 @@ final class Decisions {
         }
     }
 
-    /** Old entries were read that this node applies itself. */
+    /** Hands over entries that were loaded from disk because they had left the cache. */
     void onLoaded(List<Entry> entries, long commitIndex, Effects<RaftMessage> effects) {
         long limit = Math.min(commitIndex, log.durableIndex());
         for (Entry entry : entries) {

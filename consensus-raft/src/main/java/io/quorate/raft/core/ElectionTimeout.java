@@ -4,8 +4,8 @@ import io.quorate.runtime.core.Priority;
 import java.util.SplittableRandom;
 
 /**
- * How long a node waits for a leader before it starts an election (§5.2): a random number of ticks,
- * and more of them the lower its priority.
+ * The election timeout (§5.2): a random number of ticks, which is larger for a node with a lower
+ * priority.
  */
 final class ElectionTimeout {
 

@@ -2,7 +2,7 @@ package io.quorate.raft.core;
 
 import io.quorate.runtime.core.Priority;
 
-/** Whether this node may lead. */
+/** Decides whether this node may start an election. */
 final class Eligibility {
 
     private final RaftNode node;
@@ -30,7 +30,9 @@ final class Eligibility {
                         && configurations.at(latest.index() - 1).isVoter(node.self()));
     }
 
-    /** Whether this node may start an election now, without a request of the leader. */
+    /**
+     * Whether this node may start an election now, without a {@code TimeoutNow} from the leader.
+     */
     boolean mayCampaign() {
         return isElectable()
                 && Priority.mayLead(node.config().elections().priority())

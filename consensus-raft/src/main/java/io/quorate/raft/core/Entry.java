@@ -5,21 +5,21 @@ import io.quorate.api.Bytes;
 /**
  * An entry of the log. It is encoded once; the bytes are the same in the log and on the wire.
  *
- * @param index its place, from 1 up
- * @param term the term of the leader that added it
- * @param kind its purpose
+ * @param index its index in the log, from 1 up
+ * @param term the term of the leader that appended it
+ * @param kind what the entry contains
  * @param command the client's command, or the encoded configuration; empty for {@link Kind#NOOP}
- * @param encoded the whole entry
+ * @param encoded the complete entry, as it is stored and sent
  */
 public record Entry(long index, long term, Kind kind, Bytes command, Bytes encoded) {
 
-    /** The purposes of entries. */
+    /** The kinds of entry. */
     public enum Kind {
-        /** For the state machine. */
+        /** A command for the state machine. */
         COMMAND(0),
         /** The first entry of a leader's term, §8 of the paper. */
         NOOP(1),
-        /** Other members. */
+        /** A new configuration of the group (§6). */
         CONFIGURATION(2);
 
         private final byte code;
@@ -49,7 +49,7 @@ public record Entry(long index, long term, Kind kind, Bytes command, Bytes encod
     /**
      * Reads an entry. The command is a view of the same bytes.
      *
-     * @throws IllegalArgumentException if the bytes are no entry
+     * @throws IllegalArgumentException if the bytes are not an entry
      */
     public static Entry decode(Bytes encoded) {
         return Records.entry(encoded);
@@ -59,7 +59,7 @@ public record Entry(long index, long term, Kind kind, Bytes command, Bytes encod
         return encoded.size();
     }
 
-    /** Without the bytes, for people. */
+    /** Index, term and kind, without the command. */
     @Override
     public String toString() {
         return index + "@" + term + (kind == Kind.COMMAND ? "" : " " + kind);

@@ -6,10 +6,11 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A table with the term, the record number and the size of each entry, and the entry itself while
- * it is kept in memory. Rows are added and cut at the end, and dropped at the beginning.
+ * The in-memory index of the log. For each entry, a row holds its term, its log sequence number
+ * (LSN) and its size, and the entry itself while it is cached. Rows are appended and truncated at
+ * the end, and dropped at the beginning.
  *
- * <p>The rows are a ring, so that a log which grows and is compacted by turns makes no garbage.
+ * <p>The rows form a ring buffer, so that appending and compacting create no garbage.
  */
 final class EntryIndex {
 
@@ -21,7 +22,7 @@ final class EntryIndex {
     private long first;
     private int size;
 
-    // As long as each other; the length is a power of two.
+    // These arrays have the same length, which is a power of two.
     private long[] terms = new long[ROWS_MIN];
     private long[] lsns = new long[ROWS_MIN];
     private int[] sizes = new int[ROWS_MIN];

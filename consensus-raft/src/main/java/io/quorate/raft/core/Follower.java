@@ -17,8 +17,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * A node that takes entries from a leader, and starts an election when it hears from none (§5.2).
- * Learners, and nodes that are not members, are followers that never start one.
+ * The follower role: it accepts entries from a leader, and starts an election if no message from a
+ * leader arrives within the election timeout (§5.2). Learners and non-members are followers that
+ * never start an election.
  */
 final class Follower implements Role {
 
@@ -47,7 +48,7 @@ final class Follower implements Role {
     }
 
     @Override
-    public boolean isLed() {
+    public boolean hasLiveLeader() {
         return leader.isPresent() && silentTicks < node.config().timing().electionTicksMin();
     }
 
@@ -68,7 +69,7 @@ final class Follower implements Role {
         } else if (leader.isPresent()) {
             refuseReads(effects);
             leader = Optional.empty();
-            node.reportLeader("hears from no leader", effects);
+            node.reportLeader("has no contact with a leader", effects);
         }
     }
 
@@ -78,8 +79,10 @@ final class Follower implements Role {
         return forwardedReads.isEmpty() ? Math.min(most, timeoutTicks - silentTicks - 1) : 0;
     }
 
-    /** A message of this term's leader has arrived, of any kind. */
-    void heard(NodeId from, Effects<RaftMessage> effects) {
+    /**
+     * Resets the election timer, since a message of any kind has arrived from this term's leader.
+     */
+    void onLeaderContact(NodeId from, Effects<RaftMessage> effects) {
         silentTicks = 0;
         if (leader.isEmpty()) {
             leader = Optional.of(from);
@@ -88,7 +91,7 @@ final class Follower implements Role {
         }
     }
 
-    /** A candidate got this node's vote, and has an election timeout to win (§5.2). */
+    /** Resets the election timer, since this node has granted its vote (§5.2). */
     void voted() {
         silentTicks = 0;
         timeoutTicks = node.drawElectionTimeout();
@@ -105,10 +108,10 @@ final class Follower implements Role {
             return;
         }
         for (Entry entry : append.entries()) {
-            take(entry, effects);
+            append(entry, effects);
         }
         long verified = append.verifiedIndex();
-        // §5.3: never beyond the entries that this message has shown to match.
+        // §5.3: never commit beyond the entries that this message has shown to match.
         node.commitTo(Math.min(append.leaderCommit(), verified), effects);
         long match = Math.max(verified, node.commitIndex());
         check(match <= log.lastIndex(), "confirms entry %d of %d", match, log.lastIndex());
@@ -119,9 +122,10 @@ final class Follower implements Role {
     }
 
     /**
-     * Whether replies wait so long for the disk that the leader could take this node for lost. A
-     * heartbeat is then also answered at once, with what is durable already. A disk that has
-     * stalled for good does not keep a leader in office.
+     * Whether a sync delays the replies for so long that the leader could consider this node down.
+     * The node then also replies to a heartbeat at once, confirming only what is durable already.
+     * That stops after the stall timeout, so that a dead disk does not count towards the leader's
+     * quorum.
      */
     private boolean isBehindSlowSync() {
         RaftConfig.Timing timing = node.config().timing();
@@ -154,13 +158,13 @@ final class Follower implements Role {
                 term);
     }
 
-    private void take(Entry entry, Effects<RaftMessage> effects) {
+    private void append(Entry entry, Effects<RaftMessage> effects) {
         long index = entry.index();
         checkCommitted(index, entry.term());
         if (index <= node.commitIndex() || log.matches(index, entry.term())) {
             return;
         }
-        // §5.3: only an entry that conflicts is cut off, with all that follow it.
+        // §5.3: only a conflicting entry is truncated, with all that follow it.
         if (index <= log.lastIndex()) {
             effects.event(
                     EngineEvent.Kind.CONFLICT,
@@ -178,7 +182,10 @@ final class Follower implements Role {
         node.add(entry, effects);
     }
 
-    /** Names an index where the logs may match, skipping a whole term (end of §5.3). */
+    /**
+     * Rejects the entries. The reply names an index where the logs may match, so that the leader
+     * can skip an entire term (end of §5.3).
+     */
     private void reject(NodeId from, AppendEntries append, Effects<RaftMessage> effects) {
         long below = Math.min(append.prevLogIndex() - 1, log.lastIndex());
         long index = log.lastOfTermAtMost(append.prevLogTerm(), below);
@@ -211,7 +218,7 @@ final class Follower implements Role {
         effects.refuse(id, node.notLeader());
     }
 
-    // ---- reads: the leader names the index to read at (§6.4 of the dissertation) ----
+    // ---- reads: the leader supplies the read index (§6.4 of the dissertation) ----
 
     @Override
     public void onReadRequested(long id, ReadMode mode, Effects<RaftMessage> effects) {
@@ -220,13 +227,13 @@ final class Follower implements Role {
             return;
         }
         forwardedReads.put(id, node.now() + node.config().timing().electionTicksMax());
-        new RaftMessage.ReadIndex(node.term(), node.life(), id).sendTo(leader.get(), effects);
+        new RaftMessage.ReadIndex(node.term(), node.bootCount(), id).sendTo(leader.get(), effects);
     }
 
     @Override
     public void onReadIndexReply(
             NodeId from, RaftMessage.ReadIndexReply reply, Effects<RaftMessage> effects) {
-        if (reply.life() != node.life() || forwardedReads.remove(reply.id()) == null) {
+        if (reply.life() != node.bootCount() || forwardedReads.remove(reply.id()) == null) {
             return;
         }
         if (reply.confirmed()) {

@@ -4,12 +4,12 @@ import io.quorate.api.NodeId;
 import java.util.Optional;
 
 /**
- * The state that a node must never forget, in one record.
+ * The persistent state of figure 2, without the log. It is stored as one record.
  *
  * @param currentTerm the newest term it has seen
  * @param votedFor the node that got its vote in that term
- * @param life how often it was started; distinguishes answers to an earlier life from answers to
- *     this one
+ * @param life the node's boot count, which distinguishes replies to requests of an earlier boot
+ *     from current ones
  */
 record HardState(long currentTerm, Optional<NodeId> votedFor, long life) {
 
@@ -27,7 +27,7 @@ record HardState(long currentTerm, Optional<NodeId> votedFor, long life) {
         return new HardState(currentTerm, Optional.of(candidate), life);
     }
 
-    HardState inNextLife() {
+    HardState inNextBoot() {
         return new HardState(currentTerm, votedFor, life + 1);
     }
 }

@@ -6,10 +6,10 @@ import io.quorate.api.Bytes;
 import io.quorate.runtime.Effects;
 
 /**
- * The records that this node writes. It knows how many are durable, and whether the disk makes
+ * Writes this node's records, and tracks which of them are durable and whether the disk makes
  * progress.
  *
- * <p>Invariant: record numbers grow, and only written records become durable.
+ * <p>Invariant: log sequence numbers (LSNs) increase, and only written records become durable.
  */
 final class Journal {
 
@@ -17,7 +17,7 @@ final class Journal {
     private long durableLsn;
     private int stalledTicks;
 
-    /** Writes a record, and gives its number. */
+    /** Writes a record, and returns its LSN. */
     long write(Bytes record, Effects<?> effects) {
         long lsn = effects.append(record);
         check(lsn > newestLsn, "record %d is written after record %d", lsn, newestLsn);

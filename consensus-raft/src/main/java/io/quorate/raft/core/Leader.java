@@ -18,10 +18,10 @@ import java.util.Optional;
 import java.util.function.ToLongFunction;
 
 /**
- * The node that takes commands and replicates its log to all others (§5.3).
+ * The leader role: it accepts commands and replicates its log to all other members (§5.3).
  *
- * <p>Invariant: it never cuts its own log, and commits by counting only entries of its own term
- * (§5.4.2).
+ * <p>Invariant: a leader never truncates its log, and commits by counting replicas only for entries
+ * of its own term (§5.4.2).
  */
 final class Leader implements Role {
 
@@ -59,7 +59,10 @@ final class Leader implements Role {
         }
     }
 
-    /** Begins the term with an entry of this term, so that older ones can be committed (§8). */
+    /**
+     * Begins the term with a no-op entry, whose commit also commits the entries of older terms
+     * (§8).
+     */
     void begin(Effects<RaftMessage> effects) {
         replication.membersChanged();
         propose(Entry.Kind.NOOP, Bytes.EMPTY, effects);
@@ -78,7 +81,7 @@ final class Leader implements Role {
     }
 
     @Override
-    public boolean isLed() {
+    public boolean hasLiveLeader() {
         return true;
     }
 
@@ -112,7 +115,7 @@ final class Leader implements Role {
         transfer.onTick(effects);
         boolean alone = silentTicks() > node.config().timing().electionTicksMax();
         if (node.config().elections().checkQuorum() && alone) {
-            node.stepDown("hears from no majority", effects);
+            node.stepDown("has lost contact with a majority", effects);
             return;
         }
         if (node.journal().stalledTicks() > node.config().timing().stallTicks()) {
@@ -133,7 +136,7 @@ final class Leader implements Role {
     }
 
     private boolean hasOpenRequests() {
-        return !reads.isEmpty() || membership.isUnderWay() || transfer.isUnderWay();
+        return !reads.isEmpty() || membership.isInProgress() || transfer.isInProgress();
     }
 
     // ---- entries ----
@@ -244,7 +247,7 @@ final class Leader implements Role {
             pace.busy(node.now());
         }
         if (reads.hasUnasked() && hasCommittedInTerm()) {
-            reads.ask(node.commitIndex(), replication.nextSequence());
+            reads.startRound(node.commitIndex(), replication.nextSequence());
             confirmReads(effects);
             replication.heartbeat(effects);
         }
@@ -261,22 +264,25 @@ final class Leader implements Role {
         }
     }
 
-    /** Not during a transfer: the successor may commit before this node hears from it. */
+    /**
+     * Serves a read under the lease, if possible. It never does during a leadership transfer, since
+     * the successor may commit entries before this node learns of its election.
+     */
     private boolean releaseUnderLease(long id, Effects<RaftMessage> effects) {
         return hasCommittedInTerm()
                 && transfer.target().isEmpty()
                 && leasedReads.release(id, effects);
     }
 
-    void onReadIndex(NodeId from, RaftMessage.ReadIndex question) {
-        reads.addOf(from, question.life(), question.id());
+    void onReadIndex(NodeId from, RaftMessage.ReadIndex request) {
+        reads.addOf(from, request.life(), request.id());
     }
 
     private void confirmReads(Effects<RaftMessage> effects) {
         reads.confirmed(quorumOf(replication::ackedSequence, Long.MAX_VALUE), effects);
     }
 
-    // ---- members, and the end ----
+    // ---- membership changes and stepping down ----
 
     @Override
     public void onMembershipRequested(
@@ -288,21 +294,29 @@ final class Leader implements Role {
         return replication.isCloseBehind(peer, entries);
     }
 
-    /** As {@link #hasAnswered}, or the voter had no time to answer since this node leads. */
-    boolean isInTouch(NodeId voter) {
+    /**
+     * Like {@link #hasReplied}, but also true if this leader is so new that the voter had no time
+     * to reply.
+     */
+    boolean isReachable(NodeId voter) {
         return voter.equals(node.self())
                 || (node.now() - replication.contactTick(voter)
                                 < node.config().timing().electionTicksMin()
                         && !replication.isStalled(voter));
     }
 
-    /** Whether a voter has answered this leader lately, and stores its entries. */
-    boolean hasAnswered(NodeId voter) {
+    /**
+     * Whether a voter has replied within an election timeout, and its replication is not stalled.
+     */
+    boolean hasReplied(NodeId voter) {
         return voter.equals(node.self())
                 || (replication.isInContact(voter) && !replication.isStalled(voter));
     }
 
-    /** This node is no longer a member, and that is committed (end of §6). */
+    /**
+     * Steps down, since this node's removal is committed (end of §6). The most up-to-date voter
+     * gets a {@code TimeoutNow}.
+     */
     void leave(Effects<RaftMessage> effects) {
         if (node.role() != this) {
             return;

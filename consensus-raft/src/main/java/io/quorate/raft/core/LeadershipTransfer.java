@@ -7,26 +7,26 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A transfer of leadership (§3.10 of the dissertation), on the leader: it takes no new entries,
- * brings the target's log up to date, and asks it to start an election once all entries are
- * committed.
+ * The leader's side of a leadership transfer (§3.10 of the dissertation). The leader refuses new
+ * proposals, brings the target's log up to date, and sends it {@code TimeoutNow} once all entries
+ * are committed.
  */
 final class LeadershipTransfer {
 
-    /** An operator's open request. */
+    /** A transfer request that is in progress. */
     record Request(long id, NodeId target, long deadlineTick) {}
 
     private final RaftNode node;
     private final LeasedReads leasedReads;
     private @Nullable Request request;
-    private boolean told;
+    private boolean sentTimeoutNow;
 
     LeadershipTransfer(RaftNode node, LeasedReads leasedReads) {
         this.node = node;
         this.leasedReads = leasedReads;
     }
 
-    boolean isUnderWay() {
+    boolean isInProgress() {
         return request != null;
     }
 
@@ -43,9 +43,9 @@ final class LeadershipTransfer {
         } else if (request != null) {
             effects.refuse(id, new ConsensusError.Overloaded("leadership transfers", 1));
         } else {
-            long patience = node.config().timing().electionTicksMax();
-            request = new Request(id, target, node.now() + patience);
-            told = false;
+            long timeoutTicks = node.config().timing().electionTicksMax();
+            request = new Request(id, target, node.now() + timeoutTicks);
+            sentTimeoutNow = false;
         }
     }
 
@@ -60,27 +60,32 @@ final class LeadershipTransfer {
         }
     }
 
-    /** The message to the target may have been lost: it is sent once with each heartbeat. */
+    /**
+     * Allows {@code TimeoutNow} to be sent again with each heartbeat, since it may have been lost.
+     */
     void heartbeat() {
-        told = false;
+        sentTimeoutNow = false;
     }
 
-    /** Asks the target to start an election, if its log is complete. */
+    /** Sends {@code TimeoutNow} to the target, if its log is complete. */
     void proceed(Replication replication, Effects<RaftMessage> effects) {
         Request open = request;
-        if (open == null || told) {
+        if (open == null || sentTimeoutNow) {
             return;
         }
         long last = node.log().lastIndex();
-        // An entry that is not committed would leave its outcome open at the end of this term.
+        // Wait for the commit too, or the clients of the last entries would get an unknown outcome.
         if (replication.matchIndex(open.target()) == last && node.commitIndex() == last) {
-            told = true;
+            sentTimeoutNow = true;
             leasedReads.end(effects);
             new RaftMessage.TimeoutNow(node.term()).sendTo(open.target(), effects);
         }
     }
 
-    /** Leadership ends, perhaps because the transfer succeeds. */
+    /**
+     * Called when this node stops leading, possibly because of the transfer. {@link
+     * TransferOutcome} completes the request.
+     */
     void end() {
         if (request != null) {
             node.transferOutcome().await(request);

@@ -6,8 +6,8 @@ import io.quorate.runtime.Effects;
 import io.quorate.runtime.core.LeaderLease;
 
 /**
- * Reads that a leader answers without asking other nodes while it has a lease (§6.4.1 of the
- * dissertation): a majority of the voters has promised to help no rival for some time.
+ * Lease reads (§6.4.1 of the dissertation). A leader serves them without contacting other nodes,
+ * while a majority of the voters has promised not to vote for another candidate.
  */
 final class LeasedReads {
 
@@ -26,15 +26,13 @@ final class LeasedReads {
         lease.onTick(node.now(), replication.nextSequence());
     }
 
-    /**
-     * Ends the lease for this whole term. Called before a successor is asked to start an election.
-     */
+    /** Revokes the lease for the rest of the term. Called before {@code TimeoutNow} is sent. */
     void end(Effects<RaftMessage> effects) {
         lease.end();
         effects.endLeases();
     }
 
-    /** Answers a read if there is a lease. */
+    /** Releases a read if the lease is valid, and returns whether it is. */
     boolean release(long id, Effects<RaftMessage> effects) {
         long promised = promisedSequence();
         long sinceTick = lease.since(sequence -> sequence <= promised);
@@ -48,7 +46,10 @@ final class LeasedReads {
         return true;
     }
 
-    /** The newest message that a majority has answered with its promise. */
+    /**
+     * The sequence number of the newest message that a majority has acknowledged with a lease
+     * promise.
+     */
     private long promisedSequence() {
         return node.configuration()
                 .quorum()

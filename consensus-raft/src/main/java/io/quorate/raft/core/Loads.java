@@ -6,21 +6,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Running reads of old records from disk. No record may be released until they end. */
+/**
+ * The disk reads in progress, for entries that have left the cache. No record may be released until
+ * they finish.
+ */
 final class Loads {
 
     /**
-     * A running read.
+     * A read in progress.
      *
      * @param peer the peer that needs the entries; empty if this node needs them itself
-     * @param session the replication that needs them
+     * @param session the replication session that needs them; see {@link Progress}
      */
     record Load(long fromLsn, Optional<NodeId> peer, long session) {}
 
-    private final List<Load> underWay = new ArrayList<>();
+    private final List<Load> inProgress = new ArrayList<>();
 
     boolean isIdle() {
-        return underWay.isEmpty();
+        return inProgress.isEmpty();
     }
 
     void forSelf(long fromLsn, long toLsn, long bytesMax, Effects<?> effects) {
@@ -38,20 +41,20 @@ final class Loads {
     }
 
     private void start(Load load, long toLsn, long bytesMax, Effects<?> effects) {
-        for (Load other : underWay) {
+        for (Load other : inProgress) {
             if (other.peer().equals(load.peer()) && other.session() == load.session()) {
                 return;
             }
         }
-        underWay.add(load);
+        inProgress.add(load);
         effects.load(load.fromLsn(), toLsn, bytesMax);
     }
 
-    /** The oldest read that started at this record. */
+    /** Removes and returns the oldest read that started at this LSN. */
     Optional<Load> ended(long fromLsn) {
-        for (Load load : underWay) {
+        for (Load load : inProgress) {
             if (load.fromLsn() == fromLsn) {
-                underWay.remove(load);
+                inProgress.remove(load);
                 return Optional.of(load);
             }
         }

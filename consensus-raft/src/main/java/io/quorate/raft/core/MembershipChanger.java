@@ -14,10 +14,10 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes of members, one at a time (§6). New voters are learners first. When they have caught up,
- * the group goes through a joint configuration to the new one.
+ * Runs membership changes on the leader, one at a time (§6). New voters join as learners first.
+ * When they have caught up, the group moves through a joint configuration to the new one.
  *
- * <p>Invariant: at most one configuration of the log is not committed.
+ * <p>Invariant: at most one configuration in the log is uncommitted.
  */
 final class MembershipChanger {
 
@@ -25,7 +25,7 @@ final class MembershipChanger {
     private static final long CAUGHT_UP_ENTRIES = 64;
 
     /** How many election timeouts a leader waits for new members to catch up. */
-    private static final long PATIENCE = 20;
+    private static final long CATCH_UP_TIMEOUTS = 20;
 
     private record Change(long id, MembershipChange request, long deadlineTick) {}
 
@@ -48,8 +48,8 @@ final class MembershipChanger {
             effects.complete(id);
             return;
         }
-        long patience = PATIENCE * node.config().timing().electionTicksMax();
-        change = new Change(id, request, node.now() + patience);
+        long timeoutTicks = CATCH_UP_TIMEOUTS * node.config().timing().electionTicksMax();
+        change = new Change(id, request, node.now() + timeoutTicks);
         advance(effects);
     }
 
@@ -58,7 +58,7 @@ final class MembershipChanger {
         if (!leader.hasCommittedInTerm()) {
             return Optional.of(new ConsensusError.NotLeader(Optional.empty()));
         }
-        if (isUnderWay()) {
+        if (isInProgress()) {
             return Optional.of(new ConsensusError.Overloaded("membership changes", 1));
         }
         if (request.expectedVersion() != current.index()) {
@@ -67,18 +67,18 @@ final class MembershipChanger {
         }
         try {
             new Configuration(current.index(), withLearners(current, request.members()), List.of());
-            return tooFewLeft(current, request, leader::isInTouch);
+            return tooFewLeft(current, request, leader::isReachable);
         } catch (IllegalArgumentException e) {
             return Optional.of(new ConsensusError.Invalid(String.valueOf(e.getMessage())));
         }
     }
 
     private static Optional<ConsensusError> tooFewLeft(
-            Configuration current, MembershipChange request, Predicate<NodeId> answers) {
+            Configuration current, MembershipChange request, Predicate<NodeId> isReachable) {
         Configuration joint =
                 new Configuration(current.index(), request.members(), current.members());
         return VotesLeft.refusal(
-                current.membership(), request, answers, joint.quorum().incoming()::isReachedBy);
+                current.membership(), request, isReachable, joint.quorum().incoming()::isReachedBy);
     }
 
     private boolean isCommitted() {
@@ -92,7 +92,7 @@ final class MembershipChanger {
         }
         Configuration current = node.configuration();
         if (current.isJoint()) {
-            // The present leader ends it, even if another leader began it.
+            // The current leader leaves the joint configuration, even if another leader entered it.
             leader.appendConfiguration(current.members(), List.of(), effects);
         } else if (change != null) {
             advance(change, current, effects);
@@ -109,7 +109,7 @@ final class MembershipChanger {
             effects.complete(wanted.id());
         } else if (current.hasVotersOf(target)) {
             leader.appendConfiguration(target, List.of(), effects);
-        } else if (!isKnownWhole(current, target)) {
+        } else if (!containsAllVoters(current, target)) {
             leader.appendConfiguration(withLearners(current, target), List.of(), effects);
         } else if (haveCaughtUp(current, target)) {
             changeVoters(wanted, current, effects);
@@ -117,26 +117,25 @@ final class MembershipChanger {
     }
 
     /**
-     * Begins the joint configuration when enough of the remaining voters have answered. A new
-     * leader does not know yet which nodes are down, and nothing could undo the change if too many
-     * are.
+     * Begins the joint configuration when enough of the remaining voters have replied. A new leader
+     * does not know yet which nodes are down, and nothing could undo the change if too many are.
      */
     private void changeVoters(Change wanted, Configuration current, Effects<RaftMessage> effects) {
         MembershipChange request = wanted.request();
-        if (tooFewLeft(current, request, leader::hasAnswered).isEmpty()) {
+        if (tooFewLeft(current, request, leader::hasReplied).isEmpty()) {
             List<Member> target = request.members();
             leader.appendConfiguration(target, current.members(), effects);
             return;
         }
         boolean isUntouched = current.index() == request.expectedVersion();
-        Optional<ConsensusError> refusal = tooFewLeft(current, request, leader::isInTouch);
+        Optional<ConsensusError> refusal = tooFewLeft(current, request, leader::isReachable);
         if (isUntouched && refusal.isPresent()) {
             change = null;
             effects.refuse(wanted.id(), refusal.get());
         }
     }
 
-    private static boolean isKnownWhole(Configuration current, List<Member> target) {
+    private static boolean containsAllVoters(Configuration current, List<Member> target) {
         for (Member member : target) {
             if (member.isVoter() && !current.contains(member.id())) {
                 return false;
@@ -171,7 +170,7 @@ final class MembershipChanger {
         return true;
     }
 
-    boolean isUnderWay() {
+    boolean isInProgress() {
         return change != null || node.configuration().isJoint() || !isCommitted();
     }
 
@@ -179,8 +178,8 @@ final class MembershipChanger {
         Change late = change;
         if (late != null && late.deadlineTick() <= node.now()) {
             change = null;
-            long patience = PATIENCE * node.config().timing().electionTicksMax();
-            effects.giveUp(late.id(), new ConsensusError.Timeout(node.duration(patience)));
+            long timeoutTicks = CATCH_UP_TIMEOUTS * node.config().timing().electionTicksMax();
+            effects.giveUp(late.id(), new ConsensusError.Timeout(node.duration(timeoutTicks)));
         }
         advance(effects);
     }

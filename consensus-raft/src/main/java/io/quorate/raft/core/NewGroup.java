@@ -5,10 +5,12 @@ import io.quorate.api.Membership;
 import java.util.List;
 import java.util.Optional;
 
-/** The beginning of a new group that takes over an existing state. */
+/**
+ * Creates the initial storage of a new group that starts from an existing state, such as a backup.
+ */
 public final class NewGroup {
 
-    /** The term of the last entry that the state seems to contain. */
+    /** The term that is assigned to the last entry of the state. */
     private static final long TERM = 1;
 
     private NewGroup() {}

@@ -5,18 +5,18 @@ import static io.quorate.runtime.Invariant.check;
 import java.util.ArrayDeque;
 
 /**
- * The progress of one peer, as far as its leader knows.
+ * The leader's view of the replication to one peer.
  *
- * <p>A new peer is <em>probed</em>: with entries once, then with heartbeats that have none, until
- * an answer shows where the logs match. Then entries are <em>replicated</em>: sent without waiting
- * for answers, up to the limit in flight. A peer that needs compacted entries gets a
+ * <p>A new peer is <em>probed</em>: it gets entries once, and then only empty heartbeats, until a
+ * reply shows where the logs match. Then entries are <em>replicated</em>: pipelined without waiting
+ * for replies, up to the in-flight limit. A peer that needs compacted entries gets a
  * <em>snapshot</em>.
  *
  * <p>Invariant: {@code matchIndex < nextIndex}, and {@code matchIndex} never falls.
  */
 final class Progress {
 
-    /** How entries go to this peer. */
+    /** How entries are sent to this peer. */
     enum State {
         PROBE,
         REPLICATE,
@@ -37,11 +37,12 @@ final class Progress {
     private long promisedSequence;
     private long contactTick;
     private long unconfirmedSinceTick;
-    private boolean heardOf;
-    private boolean waits;
+    private boolean hasReplied;
+    private boolean isProbePending;
 
     /**
-     * @param session distinguishes replies to this replication from replies to an earlier one
+     * @param session identifies this instance in messages, so that replies to an earlier
+     *     replication session are ignored
      */
     Progress(long session, long nextIndex, long nowTick) {
         this.session = session;
@@ -65,12 +66,15 @@ final class Progress {
         return nextIndex;
     }
 
-    /** The newest of this leader's messages that the peer has answered. */
+    /** The sequence number of the newest message that the peer has acknowledged. */
     long ackedSequence() {
         return ackedSequence;
     }
 
-    /** The newest of these messages that it answered with the lease promise; 0 if there is none. */
+    /**
+     * The sequence number of the newest message that the peer has acknowledged with a lease
+     * promise; 0 if there is none.
+     */
     long promisedSequence() {
         return promisedSequence;
     }
@@ -83,12 +87,12 @@ final class Progress {
         return contactTick;
     }
 
-    boolean wasHeardOf() {
-        return heardOf;
+    boolean hasReplied() {
+        return hasReplied;
     }
 
-    void heard(long sequence, long nowTick) {
-        heardOf = true;
+    void onReply(long sequence, long nowTick) {
+        hasReplied = true;
         contactTick = nowTick;
         ackedSequence = Math.max(ackedSequence, sequence);
     }
@@ -101,13 +105,13 @@ final class Progress {
     /** Whether entries may be sent now. */
     boolean maySend(int messagesMax, long bytesMax) {
         return switch (state) {
-            case PROBE -> !waits;
+            case PROBE -> !isProbePending;
             case REPLICATE -> inflight.size() < messagesMax && inflightBytes < bytesMax;
             case SNAPSHOT -> false;
         };
     }
 
-    /** Entries up to {@code lastIndex} were sent. */
+    /** Records that entries up to {@code lastIndex} were sent. */
     void sent(long lastIndex, long bytes, long nowTick) {
         if (state == State.REPLICATE && lastIndex >= nextIndex) {
             if (inflight.isEmpty()) {
@@ -117,11 +121,11 @@ final class Progress {
             inflight.addLast(new Inflight(lastIndex, bytes));
             inflightBytes += bytes;
         } else if (state == State.PROBE) {
-            waits = true;
+            isProbePending = true;
         }
     }
 
-    /** The peer has everything up to {@code index}, durably. */
+    /** Records that the peer has all entries up to {@code index} durably. */
     void matched(long index, long sequence, long nowTick) {
         matchSequence = Math.max(matchSequence, sequence);
         matchIndex = Math.max(matchIndex, index);
@@ -134,24 +138,24 @@ final class Progress {
             nextIndex = matchIndex + 1;
         }
         nextIndex = Math.max(nextIndex, matchIndex + 1);
-        waits = false;
+        isProbePending = false;
     }
 
     /**
-     * Whether a peer that says it lacks an entry, in answer to message {@code sequence}, must have
-     * lost it: it confirmed the entry in answer to an earlier message.
+     * Whether the rejection of message {@code sequence} proves that the peer has lost entries: it
+     * confirmed the entry at {@code prevLogIndex} in reply to an earlier message.
      */
     boolean hasLost(long prevLogIndex, long sequence) {
         return prevLogIndex <= matchIndex && matchIndex > 0 && sequence > matchSequence;
     }
 
-    /** Whether a rejection of entries behind {@code prevLogIndex} is new to the leader. */
-    boolean isNews(long prevLogIndex) {
+    /** Whether a rejection at {@code prevLogIndex} is current, and not a stale or duplicate one. */
+    boolean isCurrentRejection(long prevLogIndex) {
         return prevLogIndex > matchIndex
                 && (state == State.REPLICATE || prevLogIndex == nextIndex - 1);
     }
 
-    /** The logs do not match there; the leader tries again from {@code next} on. */
+    /** Handles a rejection: probes again from {@code next} on. */
     void rejected(long next) {
         probe(Math.max(matchIndex + 1, next));
     }
@@ -159,7 +163,7 @@ final class Progress {
     void probe(long next) {
         state = State.PROBE;
         nextIndex = next;
-        waits = false;
+        isProbePending = false;
         forgetInflight();
     }
 

@@ -36,7 +36,7 @@ final class Quorum {
         return agreed >= needed;
     }
 
-    /** The largest number that a majority has reached. */
+    /** The largest value that a majority of the voters has reached, such as a match index. */
     long reached(ToLongFunction<NodeId> number) {
         long[] numbers = new long[voters.size()];
         for (int i = 0; i < numbers.length; i++) {

@@ -3,10 +3,10 @@ package io.quorate.raft.core;
 import io.quorate.runtime.core.Priority;
 
 /**
- * The numbers of a core. All durations are in ticks.
+ * The configuration of a core. All durations are in ticks.
  *
  * @param timing intervals and timeouts
- * @param elections which nodes may lead
+ * @param elections the rules for elections and leases
  * @param flow limits for data in flight
  * @param retention how many entries are kept
  */
@@ -18,8 +18,8 @@ public record RaftConfig(Timing timing, Elections elections, Flow flow, Retentio
      * @param heartbeatTicks the interval between heartbeats of a leader that is not idle
      * @param electionTicksMin the shortest election timeout
      * @param electionTicksMax the longest election timeout
-     * @param stallTicks how long a node leads or answers heartbeats while its disk makes no
-     *     progress
+     * @param stallTicks how long a node keeps leading or acknowledging heartbeats while its disk
+     *     makes no progress
      */
     public record Timing(
             int heartbeatTicks, int electionTicksMin, int electionTicksMax, int stallTicks) {
@@ -32,15 +32,16 @@ public record RaftConfig(Timing timing, Elections elections, Flow flow, Retentio
     }
 
     /**
-     * Which nodes may lead.
+     * The rules for elections and leases.
      *
-     * @param preVote whether a node asks if it could win before it starts an election
-     * @param checkQuorum whether a leader that hears from no majority steps down, and followers
-     *     that hear from a leader ignore candidates
-     * @param priority 0: never starts an election; 100: as soon as it may; in between: later than
-     *     others
-     * @param leasePercent how much of the lease promise of its voters a leader relies on; 0: there
-     *     are no leases
+     * @param preVote whether a node checks with a pre-vote that it could win before it starts an
+     *     election
+     * @param checkQuorum whether a leader steps down when it loses contact with a majority, and
+     *     followers in contact with a leader ignore candidates
+     * @param priority 0 never starts an election, 100 has the normal election timeout, and values
+     *     in between lengthen it
+     * @param leasePercent the percentage of its voters' lease promise that a leader relies on; 0
+     *     disables leases
      */
     public record Elections(boolean preVote, boolean checkQuorum, int priority, int leasePercent) {
         public Elections {
@@ -55,8 +56,8 @@ public record RaftConfig(Timing timing, Elections elections, Flow flow, Retentio
      * @param batchBytesMax how many bytes of entries one message carries; one entry always fits
      * @param inflightMessagesMax appends in flight to one peer
      * @param inflightBytesMax bytes of entries in flight to one peer
-     * @param uncommittedBytesMax bytes of entries that a leader has added and not committed; more
-     *     is refused
+     * @param uncommittedBytesMax bytes of entries that a leader has appended and not committed;
+     *     proposals beyond that are refused
      * @param applyAheadBytesMax bytes of entries handed to the state machine and not yet applied
      */
     public record Flow(
@@ -79,8 +80,8 @@ public record RaftConfig(Timing timing, Elections elections, Flow flow, Retentio
      *
      * @param cachedBytesMax bytes of entries kept in memory
      * @param snapshotEntries how many entries are applied between two snapshots of a small state
-     * @param keptEntries how many entries stay behind a snapshot, for peers that are a little
-     *     behind
+     * @param keptEntries how many entries that a snapshot contains stay in the log, for peers that
+     *     lag slightly
      */
     public record Retention(long cachedBytesMax, int snapshotEntries, int keptEntries) {
         public Retention {
@@ -90,7 +91,7 @@ public record RaftConfig(Timing timing, Elections elections, Flow flow, Retentio
         }
     }
 
-    /** These, with leases, or without them if {@code percent} is 0. */
+    /** A copy with another {@code leasePercent}; 0 disables leases. */
     public RaftConfig withLeases(int percent) {
         Elections leased =
                 new Elections(

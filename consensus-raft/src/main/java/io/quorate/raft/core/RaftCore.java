@@ -55,7 +55,7 @@ public final class RaftCore implements ProtocolCore<RaftMessage> {
     @Override
     public void restore(SnapshotInfo snapshot) {
         recovery.onSnapshot(snapshot);
-        snapshots.note(snapshot);
+        snapshots.track(snapshot);
     }
 
     @Override
@@ -67,7 +67,7 @@ public final class RaftCore implements ProtocolCore<RaftMessage> {
     public void start(long applied, Effects<RaftMessage> effects) {
         recovery.finish(applied, node.configurations(), effects);
         node.terms().begin(recovery.hardState(), recovery.snapshotTerm(), effects);
-        if (node.life() > 1) {
+        if (node.bootCount() > 1) {
             node.leasePromise().make(node.now());
         }
         if (recovery.lacksBootstrap()) {
@@ -182,7 +182,7 @@ public final class RaftCore implements ProtocolCore<RaftMessage> {
 
     @Override
     public void onSnapshotTaken(SnapshotInfo snapshot, Effects<RaftMessage> effects) {
-        snapshots.note(snapshot);
+        snapshots.track(snapshot);
         snapshots.compact(effects);
     }
 
@@ -201,7 +201,7 @@ public final class RaftCore implements ProtocolCore<RaftMessage> {
     @Override
     public void onSnapshotInstalled(
             NodeId from, SnapshotInfo snapshot, Effects<RaftMessage> effects) {
-        snapshots.note(snapshot);
+        snapshots.track(snapshot);
         node.installed(snapshot.position(), SnapshotHeader.decode(snapshot.header()), effects);
         snapshots.compact(effects);
     }

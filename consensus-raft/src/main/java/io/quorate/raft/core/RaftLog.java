@@ -9,13 +9,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The log of one node, without the entries that were compacted. It knows the term and the record
- * number of every entry. The newest entries are in memory, older ones must be read from disk.
+ * The log of one node, without the entries that were compacted. It keeps the term and the log
+ * sequence number (LSN) of every entry in memory. The newest entries are cached too; older ones
+ * must be read from disk.
  *
- * <p>Nothing is ever cut on disk. A later record with the same index replaces the earlier one and
- * all entries behind it, and a replay does the same.
+ * <p>The log on disk is never truncated. A later record with the same index replaces the earlier
+ * entry and all that follow it, also during replay.
  *
- * <p>Invariant: record numbers grow with the index, terms never fall.
+ * <p>Invariant: LSNs increase with the index, and terms never decrease.
  */
 final class RaftLog {
 
@@ -41,9 +42,9 @@ final class RaftLog {
         entries.startAt(1);
     }
 
-    // ---- its content ----
+    // ---- queries ----
 
-    /** The log has entries above this index. It still knows the term of this index. */
+    /** The index just before the first entry of the log. Its term is still known. */
     long baseIndex() {
         return baseIndex;
     }
@@ -56,18 +57,18 @@ final class RaftLog {
         return term(lastIndex());
     }
 
-    /** Entries up to here are durable on this node. */
+    /** The index up to which the entries are durable on this node. */
     long durableIndex() {
         return durableIndex;
     }
 
-    /** The record from which on a replay finds this log again. */
+    /** The LSN of the oldest record that a replay needs to rebuild this log. */
     long baseLsn() {
         return baseLsn;
     }
 
     /**
-     * @param index from the base up to the last
+     * @param index from {@link #baseIndex} to {@link #lastIndex}
      */
     long term(long index) {
         return index == baseIndex ? baseTerm : entries.term(index);
@@ -86,7 +87,7 @@ final class RaftLog {
         return entries.entry(index);
     }
 
-    /** Whether the log has an entry of this term there. */
+    /** Whether the log has an entry with this index and term. */
     boolean matches(long index, long term) {
         return index >= baseIndex && index <= lastIndex() && term(index) == term;
     }
@@ -137,7 +138,7 @@ final class RaftLog {
         return slice;
     }
 
-    // ---- how it changes ----
+    // ---- changes ----
 
     void append(Entry entry, Effects<?> effects) {
         check(entry.index() == lastIndex() + 1, "entry %d after %d", entry.index(), lastIndex());
@@ -162,8 +163,8 @@ final class RaftLog {
     }
 
     /**
-     * No node is known to need entries below {@code index}, so only the newest of them stay in
-     * memory: long-lived entries cost the garbage collector time.
+     * Evicts cached entries below {@code index}, which no node is known to need, except for the
+     * newest ones. Long-lived entries would slow down garbage collection.
      */
     void forgetBelow(long index) {
         while (cachedBytes > RECENT_BYTES && cachedFrom < Math.min(index, lastIndex())) {
@@ -171,7 +172,10 @@ final class RaftLog {
         }
     }
 
-    /** Drops the entries from {@code index} on. Others must be appended in their place. */
+    /**
+     * Drops the entries from {@code index} on. Their replacements must be appended next, since only
+     * those record the truncation on disk.
+     */
     void truncateFrom(long index) {
         check(index > baseIndex, "entries from %d on are cut, below the base %d", index, baseIndex);
         for (long i = Math.max(index, cachedFrom); i <= lastIndex(); i++) {
@@ -182,7 +186,7 @@ final class RaftLog {
         durableIndex = Math.min(durableIndex, index - 1);
     }
 
-    /** Starts again after {@code index}; earlier entries are void. */
+    /** Discards all entries, and restarts the log after {@code index}. */
     void beginAfter(long index, long term, Effects<?> effects) {
         check(index >= baseIndex, "the log begins after %d, and began after %d", index, baseIndex);
         setBase(index, term, journal.write(Records.beginning(index, term), effects));
@@ -218,7 +222,7 @@ final class RaftLog {
         durableIndex = Math.max(durableIndex, index);
     }
 
-    /** Records up to {@code lsn} are durable. */
+    /** Advances the durable index, now that the records up to {@code lsn} are durable. */
     void onDurable(long lsn) {
         while (durableIndex < lastIndex() && entries.lsn(durableIndex + 1) <= lsn) {
             durableIndex++;
@@ -228,19 +232,19 @@ final class RaftLog {
     // ---- replay ----
 
     /**
-     * Adds an entry of an earlier life. The first one may have any index. If its index is above 1,
-     * the log begins behind it, and only its term is kept.
+     * Adds an entry during replay. The first one may have any index, since older records were
+     * released. If its index is above 1, it becomes the base, and only its term is kept.
      *
-     * @throws IllegalArgumentException if something is missing before it
+     * @throws IllegalArgumentException if it does not follow the entries before it
      */
     void replay(long lsn, Entry entry) {
         long index = entry.index();
         boolean below = baseKnown && index <= baseIndex;
         if (!baseKnown || (below && baseGuessed)) {
-            boolean whole = index == 1;
-            setBase(whole ? 0 : index, whole ? 0 : entry.term(), lsn);
+            boolean isFirstEntry = index == 1;
+            setBase(isFirstEntry ? 0 : index, isFirstEntry ? 0 : entry.term(), lsn);
             baseGuessed = true;
-            if (!whole) {
+            if (!isFirstEntry) {
                 return;
             }
         } else if (below || index > lastIndex() + 1) {
@@ -253,7 +257,10 @@ final class RaftLog {
         add(entry, lsn);
     }
 
-    /** The entries among records from {@code firstLsn} on that the log still has. */
+    /**
+     * Decodes the loaded records from {@code firstLsn} on, and returns the entries that are still
+     * part of the log.
+     */
     List<Entry> entriesAt(long firstLsn, List<Bytes> records) {
         List<Entry> entries = new ArrayList<>();
         for (int i = 0; i < records.size(); i++) {

@@ -11,10 +11,13 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The records of Raft, for the repair of a log. Index and term name one entry (§5.3). */
+/**
+ * Raft's records as the repair of a damaged log needs them. An index and a term identify one entry
+ * (§5.3).
+ */
 public final class RaftLogFormat implements LogFormat {
 
-    /** It has no state. */
+    /** Creates the format, which is stateless. */
     public RaftLogFormat() {}
 
     @Override
@@ -57,7 +60,11 @@ public final class RaftLogFormat implements LogFormat {
                 .toList();
     }
 
-    /** The records that count at the end of a log. */
+    /**
+     * Replays outlines to find the records that are still in effect. Unlike {@link Recovery}, it
+     * keeps the log's first entry, since the repair may start from a snapshot that ends just before
+     * it.
+     */
     private static final class Replay implements Records.Reader {
 
         private final TreeMap<Long, Entry> entries = new TreeMap<>();
@@ -102,7 +109,8 @@ public final class RaftLogFormat implements LogFormat {
             } else if (bootstrap != null) {
                 records.add(Records.bootstrap(bootstrap));
             }
-            // §7: entries that follow another entry than the committed one can never be committed.
+            // §7: if the entry at the snapshot's index has another term, the entries after it can
+            // never be committed.
             Entry last = entries.get(index);
             if (last == null || last.term() == term) {
                 entries.tailMap(index, false)

@@ -6,12 +6,15 @@ import io.quorate.runtime.Effects;
 import java.util.List;
 
 /**
- * The messages between nodes. Names are those of the paper; {@code candidateId} and {@code
- * leaderId} are the sender, which the transport vouches for.
+ * The messages between nodes. The names follow the paper; {@code candidateId} and {@code leaderId}
+ * are omitted, since the transport authenticates the sender.
  */
 public sealed interface RaftMessage {
 
-    /** Leaves at once: it says nothing that the sender must still know after a crash. */
+    /**
+     * A message that is sent at once, since it promises nothing that the sender must remember after
+     * a crash.
+     */
     sealed interface SentAtOnce extends RaftMessage {
         @Override
         default void sendTo(NodeId to, Effects<RaftMessage> effects) {
@@ -19,7 +22,9 @@ public sealed interface RaftMessage {
         }
     }
 
-    /** Leaves when every record that the sender has written before is durable. */
+    /**
+     * A message that is sent only when all records that the sender has written before are durable.
+     */
     sealed interface SentWhenDurable extends RaftMessage {
         @Override
         default void sendTo(NodeId to, Effects<RaftMessage> effects) {
@@ -39,7 +44,10 @@ public sealed interface RaftMessage {
     /** Calls the handler's method for this type of message. */
     void dispatch(Handler handler, NodeId from, Effects<RaftMessage> effects);
 
-    /** Asks whether an election in {@code term} could be won. Changes nothing. */
+    /**
+     * Checks whether the sender could win an election in {@code term}. Changes no state on the
+     * receiver.
+     */
     record PreVote(long term, long lastLogIndex, long lastLogTerm) implements SentWhenDurable {
         @Override
         public Bytes encode(Encoder encoder) {
@@ -53,9 +61,9 @@ public sealed interface RaftMessage {
     }
 
     /**
-     * Answers a {@link PreVote}.
+     * The reply to a {@link PreVote}.
      *
-     * @param term if granted, the term in the question; otherwise the sender's own
+     * @param term if granted, the term in the request; otherwise the sender's own
      */
     record PreVoteReply(long term, boolean voteGranted) implements SentAtOnce {
         @Override
@@ -70,9 +78,9 @@ public sealed interface RaftMessage {
     }
 
     /**
-     * Asks for a vote.
+     * A candidate's request for a vote (§5.2).
      *
-     * @param transfer whether the leader itself asked for this election
+     * @param transfer whether the leader triggered this election with {@link TimeoutNow}
      */
     record RequestVote(long term, long lastLogIndex, long lastLogTerm, boolean transfer)
             implements SentWhenDurable {
@@ -87,7 +95,7 @@ public sealed interface RaftMessage {
         }
     }
 
-    /** Answers a {@link RequestVote}. */
+    /** The reply to a {@link RequestVote}. */
     record RequestVoteReply(long term, boolean voteGranted) implements SentWhenDurable {
         @Override
         public Bytes encode(Encoder encoder) {
@@ -101,10 +109,10 @@ public sealed interface RaftMessage {
     }
 
     /**
-     * Entries, or a heartbeat.
+     * Replicates entries (§5.3). Without entries it is a heartbeat.
      *
-     * @param session which of this leader's replications to this peer it belongs to
-     * @param sequence grows with each message of this leader
+     * @param session identifies the leader's replication session with this peer
+     * @param sequence increases with each message of this leader
      */
     record AppendEntries(
             long term,
@@ -134,7 +142,10 @@ public sealed interface RaftMessage {
             }
         }
 
-        /** The index of the last entry that this message vouches for. */
+        /**
+         * The index up to which the receiver's log matches the leader's once it has accepted this
+         * message.
+         */
         long verifiedIndex() {
             return prevLogIndex + entries.size();
         }
@@ -151,19 +162,19 @@ public sealed interface RaftMessage {
     }
 
     /**
-     * Answers {@link AppendEntries}. One that confirms only durable entries in a durable term may
-     * also leave at once.
+     * The reply to {@link AppendEntries}. A reply that confirms only durable entries in a durable
+     * term may also be sent at once.
      *
      * @param success whether the logs matched
-     * @param prevLogIndex that of the request
+     * @param prevLogIndex copied from the request
      * @param matchIndex on success, the last index up to which the logs are known to match
      * @param conflictIndex otherwise an index from which the leader can search downwards for a
      *     match
-     * @param conflictTerm the sender's term there
-     * @param session that of the request; 0 if the request was of an older term
-     * @param sequence that of the request; 0 if the request was of an older term
-     * @param promiseMillis how long the sender helps no rival, from the request on; see {@link
-     *     io.quorate.runtime.core.LeasePromise}
+     * @param conflictTerm the term of the sender's entry at {@code conflictIndex}
+     * @param session copied from the request; 0 if the request was of an older term
+     * @param sequence copied from the request; 0 if the request was of an older term
+     * @param promiseMillis how long after the request the sender will not vote for another
+     *     candidate; see {@link io.quorate.runtime.core.LeasePromise}
      */
     record AppendEntriesReply(
             long term,
@@ -187,10 +198,10 @@ public sealed interface RaftMessage {
         }
     }
 
-    /** Announces a snapshot. Its bytes travel separately. */
+    /** Announces a snapshot. The host transfers its bytes separately. */
     record InstallSnapshot(long term, long lastIncludedIndex, long lastIncludedTerm)
             implements RaftMessage {
-        /** With the snapshot itself, which the receiver fetches. */
+        /** Sends this message as an offer of the snapshot, which the receiver then fetches. */
         @Override
         public void sendTo(NodeId to, Effects<RaftMessage> effects) {
             effects.sendSnapshot(to, this);
@@ -207,7 +218,7 @@ public sealed interface RaftMessage {
         }
     }
 
-    /** The leader asks the receiver to start an election at once, and to lead. */
+    /** Makes the receiver start an election at once, for a leadership transfer. */
     record TimeoutNow(long term) implements SentAtOnce {
         @Override
         public Bytes encode(Encoder encoder) {
@@ -221,9 +232,10 @@ public sealed interface RaftMessage {
     }
 
     /**
-     * Asks the leader for the index that must be applied before the read.
+     * A follower's request for the read index: the index that it must apply before it serves a
+     * read.
      *
-     * @param life the sender's life; together with {@code id} never used twice
+     * @param life the sender's boot count, which makes {@code id} unique across restarts
      */
     record ReadIndex(long term, long life, long id) implements SentWhenDurable {
         @Override
@@ -238,9 +250,10 @@ public sealed interface RaftMessage {
     }
 
     /**
-     * Answers {@link ReadIndex}.
+     * The reply to {@link ReadIndex}.
      *
-     * @param confirmed whether the sender was sure to lead
+     * @param confirmed whether a majority confirmed the sender as leader; if not, {@code index} has
+     *     no meaning
      */
     record ReadIndexReply(long term, long life, long id, boolean confirmed, long index)
             implements SentAtOnce {

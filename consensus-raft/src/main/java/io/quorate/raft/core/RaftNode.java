@@ -19,12 +19,12 @@ import java.util.Optional;
  *
  * <ul>
  *   <li>any role to follower: a newer term is seen, or a leader of this term
- *   <li>follower to pre-candidate, or to candidate if pre-vote is off: it hears from no leader
- *   <li>pre-candidate to candidate: it could win
- *   <li>follower to candidate: the leader requests it
- *   <li>candidate to leader: it has won
- *   <li>leader to follower of the same term: it hears from no majority, its disk makes no progress,
- *       or it is no longer a member
+ *   <li>follower to pre-candidate, or to candidate if pre-vote is off: the election timeout expires
+ *   <li>pre-candidate to candidate: it wins the pre-vote
+ *   <li>follower to candidate: the leader sends {@code TimeoutNow}
+ *   <li>candidate to leader: it wins the election
+ *   <li>leader to follower of the same term: it loses contact with a majority, its disk makes no
+ *       progress, or it is no longer a member
  * </ul>
  *
  * <p>Invariant: the commit index never falls.
@@ -137,8 +137,8 @@ final class RaftNode {
         return terms.votedFor();
     }
 
-    long life() {
-        return terms.life();
+    long bootCount() {
+        return terms.bootCount();
     }
 
     long commitIndex() {
@@ -171,7 +171,9 @@ final class RaftNode {
 
     // ---- terms and roles ----
 
-    /** Begins a life of the node, in which everything up to {@code index} is known as committed. */
+    /**
+     * Starts the node as a follower, with the entries up to {@code index} known to be committed.
+     */
     void start(long index, Effects<RaftMessage> effects) {
         commitIndex = index;
         decisions.jumpTo(index);
@@ -184,14 +186,14 @@ final class RaftNode {
         role = next;
     }
 
-    /** A newer term was seen. */
+    /** Becomes a follower in a newer term that a message has revealed. */
     void enterTerm(long term, Effects<RaftMessage> effects) {
         terms.enter(term, effects);
         effects.event(EngineEvent.Kind.EPOCH_CHANGED, commitIndex, "enters term " + term);
         boolean led = role.leader().isPresent();
         become(new Follower(this, Optional.empty()), effects);
         if (led) {
-            reportLeader("hears from no leader", effects);
+            reportLeader("has no contact with a leader", effects);
         }
     }
 
@@ -209,31 +211,33 @@ final class RaftNode {
         reportLeader(why, effects);
     }
 
-    /** There is no leader, so this node tries to become it. */
+    /** Starts a pre-vote or an election after an election timeout, if this node is eligible. */
     void campaign(Effects<RaftMessage> effects) {
         if (!eligibility.mayCampaign()) {
             follow(Optional.empty(), effects);
         } else if (config.elections().preVote() && !eligibility.isAlone()) {
-            Candidate candidate = Candidate.asking(this);
+            Candidate candidate = Candidate.forPreVote(this);
             become(candidate, effects);
             effects.event(
                     EngineEvent.Kind.ROLE_CHANGED,
                     commitIndex,
-                    "asks whether it could win term " + (term() + 1));
-            candidate.askForVotes(false, effects);
+                    "starts a pre-vote for term " + (term() + 1));
+            candidate.requestVotes(false, effects);
         } else {
             elect(false, effects);
         }
     }
 
-    /** §5.2: enters a new term, votes for itself, and asks all other voters. */
+    /**
+     * §5.2: enters a new term, votes for itself, and sends {@code RequestVote} to all other voters.
+     */
     void elect(boolean transfer, Effects<RaftMessage> effects) {
         terms.enterNext(self, effects);
-        Candidate candidate = Candidate.electing(this, journal.newestLsn());
+        Candidate candidate = Candidate.forElection(this, journal.newestLsn());
         effects.event(EngineEvent.Kind.EPOCH_CHANGED, commitIndex, "begins term " + term());
         become(candidate, effects);
         effects.event(EngineEvent.Kind.ROLE_CHANGED, commitIndex, "candidate in term " + term());
-        candidate.askForVotes(transfer, effects);
+        candidate.requestVotes(transfer, effects);
     }
 
     void lead(Effects<RaftMessage> effects) {
@@ -258,7 +262,7 @@ final class RaftNode {
 
     // ---- the log ----
 
-    /** Adds an entry to the log. A configuration is in force from now on (§6). */
+    /** Adds an entry to the log. A configuration takes effect at once (§6). */
     void add(Entry entry, Effects<RaftMessage> effects) {
         log.append(entry, effects);
         if (entry.kind() == Entry.Kind.CONFIGURATION) {
@@ -273,7 +277,7 @@ final class RaftNode {
         }
     }
 
-    /** Cuts off entries that another leader replaces. */
+    /** Truncates the entries that another leader replaces. */
     void truncateFrom(long index, Effects<RaftMessage> effects) {
         check(index > commitIndex, "entry %d is cut, and %d is committed", index, commitIndex);
         check(!(role instanceof Leader), "a leader cuts its log");
@@ -295,7 +299,7 @@ final class RaftNode {
                 "members " + configuration());
     }
 
-    /** Everything up to {@code index} is committed. A committed entry stays committed. */
+    /** Advances the commit index to {@code index}. Ignores a lower index. */
     void commitTo(long index, Effects<RaftMessage> effects) {
         if (index <= commitIndex) {
             return;
@@ -310,7 +314,8 @@ final class RaftNode {
     }
 
     /**
-     * A snapshot from another node is in force: everything it contains is committed and applied.
+     * Called when a snapshot from another node is installed: everything that it contains is
+     * committed and applied.
      */
     void installed(long position, SnapshotHeader header, Effects<RaftMessage> effects) {
         if (position > commitIndex && !log.matches(position, header.term())) {
@@ -330,7 +335,7 @@ final class RaftNode {
         decisions.handOver(commitIndex, effects);
     }
 
-    /** The log does not lead to the snapshot, so none of it is needed (§7). */
+    /** Discards the entire log, since it does not contain the snapshot's last entry (§7). */
     private void beginAfter(long position, SnapshotHeader header, Effects<RaftMessage> effects) {
         check(!(role instanceof Leader), "a leader lacks what is committed");
         log.beginAfter(position, header.term(), effects);

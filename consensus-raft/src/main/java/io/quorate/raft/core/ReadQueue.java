@@ -9,29 +9,30 @@ import java.util.ArrayDeque;
 import java.util.Optional;
 
 /**
- * Reads that wait for a proof that their leader still led when they arrived (§6.4 of the
- * dissertation). Each waits for a round of messages that all left after its arrival; the numbers of
- * these messages are used once in a term, so no old reply can confirm a newer read.
+ * The reads that wait for a majority to confirm that this node still led when they arrived
+ * (ReadIndex, §6.4 of the dissertation). Each read waits for a round of messages that were all sent
+ * after its arrival. Sequence numbers are unique within a term, so no old reply can confirm a newer
+ * read.
  */
 final class ReadQueue {
 
     /**
-     * A read.
+     * A read that has its read index, and waits for confirmation.
      *
-     * @param index the entry that must be applied before the read
-     * @param round the first message that a majority must answer
+     * @param index the read index: the entry that must be applied before the read
+     * @param round a majority must acknowledge a message with this or a higher sequence number
      */
-    private record Read(Asker asker, long index, long round, long deadlineTick) {}
+    private record Read(Origin origin, long index, long round, long deadlineTick) {}
 
     /**
-     * The node that reads.
+     * The origin of a read.
      *
      * @param node a follower; empty if it is this node itself
      */
-    private record Asker(Optional<NodeId> node, long life, long id) {}
+    private record Origin(Optional<NodeId> node, long bootCount, long id) {}
 
     private final RaftNode node;
-    private final ArrayDeque<Asker> early = new ArrayDeque<>();
+    private final ArrayDeque<Origin> unassigned = new ArrayDeque<>();
     private final ArrayDeque<Read> waiting = new ArrayDeque<>();
 
     ReadQueue(RaftNode node) {
@@ -39,62 +40,66 @@ final class ReadQueue {
     }
 
     void addOwn(long id) {
-        early.addLast(new Asker(Optional.empty(), node.life(), id));
+        unassigned.addLast(new Origin(Optional.empty(), node.bootCount(), id));
     }
 
-    void addOf(NodeId node, long life, long id) {
-        early.addLast(new Asker(Optional.of(node), life, id));
+    void addOf(NodeId node, long bootCount, long id) {
+        unassigned.addLast(new Origin(Optional.of(node), bootCount, id));
     }
 
     boolean isEmpty() {
-        return early.isEmpty() && waiting.isEmpty();
+        return unassigned.isEmpty() && waiting.isEmpty();
     }
 
+    /** Whether any read has no read index and no round yet. */
     boolean hasUnasked() {
-        return !early.isEmpty();
+        return !unassigned.isEmpty();
     }
 
     /**
-     * Gives the reads that came since the last round their index, and the round that confirms it.
+     * Assigns the read index and the confirming round to the reads that have arrived since the last
+     * round.
      */
-    void ask(long commitIndex, long round) {
+    void startRound(long commitIndex, long round) {
         long term = node.log().term(commitIndex);
         check(term == node.term(), "reads of a new leader at %d of term %d", commitIndex, term);
         long deadline = node.now() + 2L * node.config().timing().electionTicksMax();
-        while (!early.isEmpty()) {
-            waiting.addLast(new Read(early.removeFirst(), commitIndex, round, deadline));
+        while (!unassigned.isEmpty()) {
+            waiting.addLast(new Read(unassigned.removeFirst(), commitIndex, round, deadline));
         }
     }
 
-    /** A majority has answered message {@code round} or a later one. */
+    /** Releases the reads up to {@code round}, which a majority has acknowledged. */
     void confirmed(long round, Effects<RaftMessage> effects) {
         while (!waiting.isEmpty() && waiting.getFirst().round() <= round) {
             Read read = waiting.removeFirst();
-            answer(read.asker(), true, read.index(), effects);
+            finish(read.origin(), true, read.index(), effects);
         }
     }
 
     void expire(Effects<RaftMessage> effects) {
         while (!waiting.isEmpty() && waiting.getFirst().deadlineTick() <= node.now()) {
-            answer(waiting.removeFirst().asker(), false, 0, effects);
+            finish(waiting.removeFirst().origin(), false, 0, effects);
         }
     }
 
     void refuseAll(Effects<RaftMessage> effects) {
-        early.forEach(asker -> answer(asker, false, 0, effects));
-        waiting.forEach(read -> answer(read.asker(), false, 0, effects));
-        early.clear();
+        unassigned.forEach(origin -> finish(origin, false, 0, effects));
+        waiting.forEach(read -> finish(read.origin(), false, 0, effects));
+        unassigned.clear();
         waiting.clear();
     }
 
-    private void answer(Asker asker, boolean confirmed, long index, Effects<RaftMessage> effects) {
-        if (asker.node().isPresent()) {
-            new RaftMessage.ReadIndexReply(node.term(), asker.life(), asker.id(), confirmed, index)
-                    .sendTo(asker.node().get(), effects);
+    private void finish(
+            Origin origin, boolean confirmed, long index, Effects<RaftMessage> effects) {
+        if (origin.node().isPresent()) {
+            new RaftMessage.ReadIndexReply(
+                            node.term(), origin.bootCount(), origin.id(), confirmed, index)
+                    .sendTo(origin.node().get(), effects);
         } else if (confirmed) {
-            effects.releaseRead(asker.id(), index);
+            effects.releaseRead(origin.id(), index);
         } else {
-            effects.refuse(asker.id(), new ConsensusError.NotLeader(Optional.empty()));
+            effects.refuse(origin.id(), new ConsensusError.NotLeader(Optional.empty()));
         }
     }
 }

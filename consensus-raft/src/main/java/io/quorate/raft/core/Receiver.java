@@ -47,7 +47,7 @@ final class Receiver implements RaftMessage.Handler {
     @Override
     public void onRequestVoteReply(
             NodeId from, RaftMessage.RequestVoteReply reply, Effects<RaftMessage> effects) {
-        // A vote of an older term does not count in this one.
+        // A vote from an older term does not count in this one.
         if (reply.term() == node.term()) {
             node.role().onRequestVoteReply(from, reply, effects);
         }
@@ -57,7 +57,8 @@ final class Receiver implements RaftMessage.Handler {
     public void onAppendEntries(
             NodeId from, RaftMessage.AppendEntries append, Effects<RaftMessage> effects) {
         if (append.term() < node.term()) {
-            // Its sender may lead this node's term by now, so this names no session and message.
+            // The sender may lead this node's term by now. The reply carries no session and no
+            // sequence number, so that it cannot count there.
             new RaftMessage.AppendEntriesReply(
                             node.term(), false, append.prevLogIndex(), 0, 0, 0, 0, 0, 0)
                     .sendTo(from, effects);
@@ -66,12 +67,12 @@ final class Receiver implements RaftMessage.Handler {
         following(from, effects).onAppendEntries(from, append, effects);
     }
 
-    /** This node as a follower of the leader of its term. */
+    /** Makes this node a follower of its term's leader, and returns that role. */
     private Follower following(NodeId leader, Effects<RaftMessage> effects) {
         check(!(node.role() instanceof Leader), "two leaders in one term");
         if (node.role() instanceof Follower follower) {
             boolean isNew = follower.leader().isEmpty();
-            follower.heard(leader, effects);
+            follower.onLeaderContact(leader, effects);
             check(follower.leader().equals(Optional.of(leader)), "two leaders in one term");
             if (isNew) {
                 node.transferOutcome().onLeader(leader, effects);

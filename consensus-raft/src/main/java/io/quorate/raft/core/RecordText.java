@@ -5,7 +5,7 @@ import io.quorate.api.RecordSummary;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** The content of a log record as text for people. */
+/** Summarizes a log record in human-readable form. */
 public final class RecordText implements Records.Reader {
 
     private @Nullable RecordSummary summary;
@@ -15,7 +15,7 @@ public final class RecordText implements Records.Reader {
     /**
      * Describes a record.
      *
-     * @throws IllegalArgumentException if the bytes are no record
+     * @throws IllegalArgumentException if the bytes are not a record
      */
     public static RecordSummary of(Bytes record) {
         RecordText text = new RecordText();

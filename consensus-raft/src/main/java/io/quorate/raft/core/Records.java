@@ -9,11 +9,11 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /**
- * The records of the log, as bytes. The first byte is the type of a record; numbers are big-endian.
+ * The encoding of log records. The first byte is the type of a record; numbers are big-endian.
  *
  * <ul>
  *   <li>1, an entry: index, term, kind (one byte), command up to the end
- *   <li>2, the hard state: term, the node that was voted for (four bytes, 0 for none), life
+ *   <li>2, the hard state: term, the node that was voted for (four bytes, 0 for none), boot count
  *   <li>3, a new beginning: the log starts after this index and term, and earlier entries are void
  *   <li>4, the configuration that the group was started with
  * </ul>
@@ -71,7 +71,7 @@ final class Records {
     /**
      * Reads any record.
      *
-     * @throws IllegalArgumentException if it is none
+     * @throws IllegalArgumentException if the bytes are not a valid record of that type
      */
     static void read(Bytes record, Reader reader) {
         ByteBuffer in = record.asByteBuffer();
@@ -101,7 +101,7 @@ final class Records {
     /**
      * Reads an entry. The command is a view of the same bytes.
      *
-     * @throws IllegalArgumentException if it is none
+     * @throws IllegalArgumentException if the bytes are not a valid record of that type
      */
     static Entry entry(Bytes record) {
         if (record.size() < ENTRY_OVERHEAD_BYTES || record.get(0) != ENTRY) {

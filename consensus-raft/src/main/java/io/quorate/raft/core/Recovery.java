@@ -65,12 +65,12 @@ final class Recovery implements Records.Reader {
         require(term >= before, "term %d follows term %d", term, before);
         require(
                 term > before || hardState.votedFor().isEmpty() || state.hasVoteOf(hardState),
-                "term %d has a second vote in life %d",
+                "term %d has a second vote in boot %d",
                 term,
                 state.life());
         require(
                 state.life() >= hardState.life(),
-                "life %d follows life %d",
+                "boot %d follows boot %d",
                 state.life(),
                 hardState.life());
         hardState = state;
@@ -88,7 +88,7 @@ final class Recovery implements Records.Reader {
         bootstrapped = true;
     }
 
-    /** Whether the first members of the group are not recorded yet. */
+    /** Whether the group's initial configuration is not recorded yet. */
     boolean lacksBootstrap() {
         return !bootstrapped && snapshot == null;
     }
@@ -102,7 +102,7 @@ final class Recovery implements Records.Reader {
     }
 
     /**
-     * Brings log and snapshot together.
+     * Reconciles the log with the snapshot, and checks that both are consistent.
      *
      * @param applied the newest position in the state machine
      * @param found receives the configurations

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Brings a leader's log to all other members. */
+/** Replicates the leader's log to all other members. */
 final class Replication {
 
     private final RaftNode node;
@@ -32,7 +32,7 @@ final class Replication {
         this.log = node.log();
     }
 
-    /** New members get new sessions; removed ones are forgotten. */
+    /** Starts a replication session for each new member, and drops those of removed members. */
     void membersChanged() {
         Configuration configuration = node.configuration();
         peers.keySet().removeIf(id -> !configuration.contains(id));
@@ -75,7 +75,7 @@ final class Replication {
         return progress == null ? 0 : progress.promisedSequence();
     }
 
-    /** The number of the next message. */
+    /** The sequence number of the next message. */
     long nextSequence() {
         return sequence + 1;
     }
@@ -101,7 +101,7 @@ final class Replication {
     }
 
     private boolean isInContact(Progress progress) {
-        return progress.wasHeardOf()
+        return progress.hasReplied()
                 && node.now() - progress.contactTick() < config.timing().electionTicksMin();
     }
 
@@ -132,7 +132,7 @@ final class Replication {
 
     EngineStatus.Peer status(NodeId peer) {
         Progress progress = peers.get(peer);
-        if (progress == null || !progress.wasHeardOf()) {
+        if (progress == null || !progress.hasReplied()) {
             return new EngineStatus.Peer(peer, matchIndex(peer), -1);
         }
         return new EngineStatus.Peer(
@@ -143,13 +143,13 @@ final class Replication {
 
     /**
      * Sends at least one message to each peer, with entries if it lacks any and may be sent some. A
-     * lost probe is not repeated: the answer to the heartbeat serves the same purpose.
+     * lost probe is not repeated: the reply to the heartbeat serves the same purpose.
      */
     void heartbeat(Effects<RaftMessage> effects) {
         peers.forEach((id, progress) -> send(id, progress, true, effects));
     }
 
-    /** Sends the entries that each peer lacks, as far as its window allows. */
+    /** Sends the entries that each peer lacks, as far as its in-flight limits allow. */
     void sendNew(Effects<RaftMessage> effects) {
         peers.forEach(
                 (id, progress) -> {
@@ -232,7 +232,7 @@ final class Replication {
         }
     }
 
-    /** Old entries were read for a peer. They are sent if the peer still needs them next. */
+    /** Sends entries that were loaded from disk for a peer, if it still needs them next. */
     void onLoaded(Loads.Load load, List<Entry> entries, Effects<RaftMessage> effects) {
         NodeId to = load.peer().orElseThrow();
         Progress progress = peers.get(to);
@@ -264,16 +264,16 @@ final class Replication {
     // ---- replies ----
 
     /**
-     * Takes a reply.
+     * Processes a reply.
      *
-     * @return false if it answers an earlier session
+     * @return false if it belongs to an earlier session
      */
     boolean onReply(NodeId from, AppendEntriesReply reply, Effects<RaftMessage> effects) {
         Progress progress = peers.get(from);
         if (progress == null || progress.session() != reply.session()) {
             return false;
         }
-        progress.heard(reply.sequence(), node.now());
+        progress.onReply(reply.sequence(), node.now());
         if (node.leasePromise().isMetBy(reply.promiseMillis())) {
             progress.promised(reply.sequence());
         }
@@ -293,9 +293,10 @@ final class Replication {
                     node.commitIndex(),
                     "node " + from + " has lost entries it had; it starts from the beginning");
             Progress restarted = newSession(Math.min(reply.conflictIndex(), log.lastIndex()) + 1);
-            restarted.heard(reply.sequence(), node.now());
+            restarted.onReply(reply.sequence(), node.now());
             peers.put(from, restarted);
-        } else if (progress.state() != State.SNAPSHOT && progress.isNews(reply.prevLogIndex())) {
+        } else if (progress.state() != State.SNAPSHOT
+                && progress.isCurrentRejection(reply.prevLogIndex())) {
             long below = Math.min(reply.conflictIndex(), reply.prevLogIndex() - 1);
             progress.rejected(log.lastOfTermAtMost(reply.conflictTerm(), below) + 1);
         }

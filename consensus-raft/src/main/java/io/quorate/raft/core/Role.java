@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The present role of a node: follower, candidate or leader. {@link Receiver} compares the terms
+ * The current role of a node: follower, candidate or leader. {@link Receiver} compares the terms
  * before a role gets a message.
  */
 sealed interface Role permits Follower, Candidate, Leader {
@@ -21,7 +21,10 @@ sealed interface Role permits Follower, Candidate, Leader {
 
     void onTick(Effects<RaftMessage> effects);
 
-    /** How many of the next ticks can wait if no other input arrives; negative if none can. */
+    /**
+     * How many of the next ticks do nothing if no other input arrives, so that the host may delay
+     * them; zero or negative if none.
+     */
     default long quietTicks() {
         return 0;
     }
@@ -34,18 +37,19 @@ sealed interface Role permits Follower, Candidate, Leader {
 
     void onTransferRequested(long id, NodeId target, Effects<RaftMessage> effects);
 
-    /** Whether this node leads or hears from a leader, so that it helps no other node to lead. */
-    boolean isLed();
+    /** Whether this node leads, or is in contact with a leader. It then rejects pre-votes. */
+    boolean hasLiveLeader();
 
     /**
-     * Ticks since this node heard from the leader or, if it leads, from a majority of the voters.
+     * The ticks since the last contact with the leader or, on the leader, with a majority of the
+     * voters.
      */
     long silentTicks();
 
-    /** More of this node's own log is durable. */
+    /** Called when more of this node's log has become durable. */
     default void onDurable(Effects<RaftMessage> effects) {}
 
-    /** The commit index has moved on from {@code before}. */
+    /** Called when the commit index has advanced from {@code before}. */
     default void onCommitted(long before, Effects<RaftMessage> effects) {}
 
     default void onPreVoteReply(
@@ -72,7 +76,7 @@ sealed interface Role permits Follower, Candidate, Leader {
 
     default void batchEnded(Effects<RaftMessage> effects) {}
 
-    /** The role ends, and answers every request that still waits. */
+    /** Called when the role ends. It must complete every request that still waits. */
     default void end(Effects<RaftMessage> effects) {}
 
     default void checkInvariants() {}

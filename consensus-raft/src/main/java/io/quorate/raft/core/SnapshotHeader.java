@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
  * The header of a snapshot.
  *
  * @param term the term of the last entry it contains
- * @param configuration the members in force there
+ * @param configuration the configuration in effect at that entry
  */
 record SnapshotHeader(long term, Configuration configuration) {
 
@@ -19,7 +19,7 @@ record SnapshotHeader(long term, Configuration configuration) {
     /**
      * Reads the bytes of {@link #encode}.
      *
-     * @throws IllegalArgumentException if they are no header
+     * @throws IllegalArgumentException if they are not a valid header
      */
     static SnapshotHeader decode(Bytes bytes) {
         if (bytes.size() < Long.BYTES) {

@@ -8,7 +8,7 @@ import io.quorate.runtime.Effects;
 import io.quorate.runtime.core.LogTail;
 import io.quorate.runtime.core.SnapshotInterval;
 
-/** The newest snapshot, and the compaction of the log behind it (§7). */
+/** Tracks the newest snapshot, decides when to take the next one, and compacts the log (§7). */
 final class Snapshots {
 
     private final RaftConfig config;
@@ -53,8 +53,8 @@ final class Snapshots {
         }
     }
 
-    /** A snapshot was restored, taken or installed. It may be older than the newest one. */
-    void note(SnapshotInfo snapshot) {
+    /** Records a snapshot that was restored, taken or installed, unless a newer one is known. */
+    void track(SnapshotInfo snapshot) {
         if (snapshot.position() > index) {
             long newTerm = SnapshotHeader.decode(snapshot.header()).term();
             check(newTerm >= term, "a snapshot of term %d follows one of term %d", newTerm, term);
@@ -88,7 +88,9 @@ final class Snapshots {
         }
     }
 
-    /** A read of old records has ended. */
+    /**
+     * Called when a disk read has finished. Resumes a release or compaction that it has delayed.
+     */
     void onLoaded(Effects<RaftMessage> effects) {
         if (releaseDue) {
             release(effects);

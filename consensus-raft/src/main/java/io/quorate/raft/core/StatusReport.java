@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The status of a node, in figures and in words. */
+/** Builds the status of a node, as data and as text. */
 final class StatusReport {
 
     private StatusReport() {}
@@ -39,7 +39,7 @@ final class StatusReport {
         return new EngineStatus.Peer(id, -1, contact);
     }
 
-    /** Explains the present work of the node, and any obstacle to it. */
+    /** Describes the node's role and progress, and anything that blocks it. */
     static String explain(RaftNode node) {
         Role role = node.role();
         RaftLog log = node.log();
@@ -50,7 +50,7 @@ final class StatusReport {
             text.append(
                     role.leader()
                             .map(id -> ", follows node " + id)
-                            .orElse(", and hears from no leader"));
+                            .orElse(", and has no contact with a leader"));
         }
         text.append("; committed ").append(node.commitIndex());
         text.append(" of ").append(log.lastIndex());

@@ -7,7 +7,7 @@ import io.quorate.runtime.Effects;
 import java.util.Optional;
 
 /**
- * The term that a node is in, and its vote in it: recorded with every change.
+ * The node's current term and its vote in that term. Every change is written to the log.
  *
  * <p>Invariant: terms never fall, and in one term at most one node gets this node's vote.
  */
@@ -36,19 +36,19 @@ final class Terms {
         return votedFor().isPresent() && votedFor().get().equals(candidate);
     }
 
-    /** How often this node was started. */
-    long life() {
+    /** How often this node was started, including the current boot. */
+    long bootCount() {
         return state.life();
     }
 
     /**
-     * A further life begins.
+     * Starts a new boot of the node.
      *
-     * @param before the state that the previous life has left
+     * @param before the state that was recovered from the log
      * @param snapshotTerm the term of the newest snapshot
      */
     void begin(HardState before, long snapshotTerm, Effects<RaftMessage> effects) {
-        state = before.inNextLife();
+        state = before.inNextBoot();
         if (snapshotTerm > current()) {
             // A peer's snapshot became durable before the term that came with it.
             state = state.inTerm(snapshotTerm);
@@ -57,14 +57,14 @@ final class Terms {
         save(effects);
     }
 
-    /** A newer term was seen. */
+    /** Enters a newer term, without a vote. */
     void enter(long term, Effects<RaftMessage> effects) {
         check(term > current(), "term %d is entered from %d", term, current());
         state = state.inTerm(term);
         save(effects);
     }
 
-    /** The next term begins with a vote. */
+    /** Enters the next term, and votes for {@code candidate} in it. */
     void enterNext(NodeId candidate, Effects<RaftMessage> effects) {
         state = state.inTerm(current() + 1).votingFor(candidate);
         save(effects);
@@ -77,11 +77,14 @@ final class Terms {
         save(effects);
     }
 
-    /** Records it again, since older records may go. */
+    /**
+     * Writes the current state. Also called before older records are released, so that the state
+     * stays in the log.
+     */
     void save(Effects<RaftMessage> effects) {
         check(
                 state.life() > 0,
-                "a state of life %d is written in term %d",
+                "a state of boot %d is written in term %d",
                 state.life(),
                 current());
         writtenLsn = journal.write(Records.hardState(state), effects);
@@ -91,12 +94,12 @@ final class Terms {
         written = state;
     }
 
-    /** Whether a crash would keep the current term and vote. */
+    /** Whether a crash would preserve the current term and vote. */
     boolean isDurable() {
         return journal.isDurable(changedLsn);
     }
 
-    /** The record from which a restarted node learns its term and vote. */
+    /** The LSN of the record from which a restart recovers term and vote. */
     long writtenLsn() {
         return writtenLsn;
     }

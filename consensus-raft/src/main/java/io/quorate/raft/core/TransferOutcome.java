@@ -6,14 +6,14 @@ import io.quorate.runtime.Effects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers the request for a {@link LeadershipTransfer} after this node has stopped leading: the
+ * Completes the request for a {@link LeadershipTransfer} after this node has stopped leading: the
  * next leader shows whether the transfer succeeded.
  */
 final class TransferOutcome {
 
     private LeadershipTransfer.@Nullable Request awaited;
 
-    /** Leadership has ended during a transfer. */
+    /** Takes over a request, because this node has stopped leading during the transfer. */
     void await(LeadershipTransfer.Request request) {
         awaited = request;
     }
@@ -28,11 +28,11 @@ final class TransferOutcome {
             awaited = null;
             effects.giveUp(
                     late.id(),
-                    new ConsensusError.LeadershipLost("nobody is seen to lead after a transfer"));
+                    new ConsensusError.LeadershipLost("no leader is known after the transfer"));
         }
     }
 
-    /** A node has become leader. */
+    /** Completes the request, now that the new leader is known. */
     void onLeader(NodeId leader, Effects<RaftMessage> effects) {
         LeadershipTransfer.Request open = awaited;
         if (open == null) {

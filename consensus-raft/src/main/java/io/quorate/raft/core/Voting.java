@@ -7,7 +7,10 @@ import io.quorate.api.NodeId;
 import io.quorate.runtime.Effects;
 import java.util.Optional;
 
-/** Whether a candidate gets this node's vote, and whether its term is entered at all. */
+/**
+ * Decides whether a candidate gets this node's vote, and whether this node adopts the candidate's
+ * term.
+ */
 final class Voting {
 
     private final RaftNode node;
@@ -31,20 +34,24 @@ final class Voting {
                 && isSticky();
     }
 
-    /** §4.2.3 of the dissertation: a node that hears from a leader does not help to replace it. */
+    /**
+     * Leader stickiness (§4.2.3 of the dissertation): a node in contact with a leader does not help
+     * to replace it.
+     */
     private boolean isSticky() {
-        return (node.config().elections().checkQuorum() && node.role().isLed()) || isBound();
+        return (node.config().elections().checkQuorum() && node.role().hasLiveLeader())
+                || hasLeasePromise();
     }
 
-    private boolean isBound() {
+    private boolean hasLeasePromise() {
         return node.leasePromise().holds(node.now());
     }
 
     void onPreVote(NodeId from, RaftMessage.PreVote request, Effects<RaftMessage> effects) {
         boolean granted =
                 request.term() > terms.current()
-                        && !node.role().isLed()
-                        && !isBound()
+                        && !node.role().hasLiveLeader()
+                        && !hasLeasePromise()
                         && node.log().isUpToDate(request.lastLogTerm(), request.lastLogIndex());
         long term = granted ? request.term() : terms.current();
         new RaftMessage.PreVoteReply(term, granted).sendTo(from, effects);
@@ -56,7 +63,7 @@ final class Voting {
         }
         // RequestVote, receiver implementation (figure 2).
         boolean free = terms.votedFor().isEmpty() || terms.votedFor().equals(Optional.of(from));
-        boolean bound = isBound() && !request.transfer();
+        boolean bound = hasLeasePromise() && !request.transfer();
         boolean granted =
                 request.term() == terms.current()
                         && !bound
