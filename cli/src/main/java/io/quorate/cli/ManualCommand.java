@@ -3,7 +3,7 @@ package io.quorate.cli;
 import io.quorate.cli.command.BaseCommand;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.manual.ManualPage;
-import io.quorate.server.node.Version;
+import io.quorate.server.config.Version;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

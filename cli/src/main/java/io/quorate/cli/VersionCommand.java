@@ -2,8 +2,8 @@ package io.quorate.cli;
 
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.JsonCommand;
+import io.quorate.server.config.Version;
 import io.quorate.server.json.Json;
-import io.quorate.server.node.Version;
 import picocli.CommandLine.Command;
 
 /** {@code quorate version}. */

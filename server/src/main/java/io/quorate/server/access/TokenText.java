@@ -1,9 +1,8 @@
 package io.quorate.server.access;
 
+import com.google.common.hash.Hashing;
 import io.quorate.kv.protocol.KvToken;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.Optional;
@@ -59,11 +58,6 @@ public final class TokenText {
     }
 
     static byte[] hash(KvToken token) {
-        try {
-            return MessageDigest.getInstance("SHA-256")
-                    .digest(token.secret().getBytes(StandardCharsets.UTF_8));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
+        return Hashing.sha256().hashString(token.secret(), StandardCharsets.UTF_8).asBytes();
     }
 }

@@ -1,7 +1,7 @@
 package io.quorate.server.access;
 
 import io.quorate.api.SavedText;
-import io.quorate.server.thread.DaemonThreads;
+import io.quorate.server.thread.Scheduler;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -10,9 +10,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.Arrays;
 import java.util.Set;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * If the file becomes unreadable or has a mistake, the node keeps the users that it had, and logs
  * the problem.
  */
-public final class UsersFile implements Supplier<Users>, AutoCloseable {
+public final class UsersFile implements Supplier<Users> {
 
     private static final Logger LOG = LoggerFactory.getLogger(UsersFile.class);
 
@@ -30,7 +27,7 @@ public final class UsersFile implements Supplier<Users>, AutoCloseable {
     private static final int BYTES_MAX = 1 << 20;
 
     private final Path file;
-    private final ScheduledExecutorService thread;
+
     private volatile Users users;
     private byte[] seen;
     private String told = "";
@@ -39,20 +36,16 @@ public final class UsersFile implements Supplier<Users>, AutoCloseable {
         this.file = file;
         this.seen = content;
         this.users = parse(content);
-        this.thread = Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("users"));
     }
 
     /**
-     * Reads a file, and checks it for changes until this is closed.
+     * Reads a file. Call {@link #watch} to follow its changes.
      *
      * @throws IllegalArgumentException if it cannot be used; the message names it
      */
     public static UsersFile open(Path file) {
         try {
-            UsersFile opened = new UsersFile(file, content(file));
-            opened.thread.scheduleWithFixedDelay(
-                    opened::look, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
-            return opened;
+            return new UsersFile(file, content(file));
         } catch (IOException | IllegalArgumentException e) {
             throw unusable(file, e);
         }
@@ -142,8 +135,8 @@ public final class UsersFile implements Supplier<Users>, AutoCloseable {
         }
     }
 
-    @Override
-    public void close() {
-        thread.shutdownNow();
+    /** Checks the file for changes once a second. */
+    public void watch(Scheduler scheduler) {
+        scheduler.everyBlocking(PERIOD_MILLIS, this::look);
     }
 }

@@ -1,8 +1,5 @@
 package io.quorate.server.admin;
 
-import com.google.protobuf.Message;
-import io.quorate.admin.v1.BackupPart;
-import io.quorate.admin.v1.BackupRequest;
 import io.quorate.admin.v1.ChangeEngineRequest;
 import io.quorate.admin.v1.ChangeMembersReply;
 import io.quorate.admin.v1.ChangeMembersRequest;
@@ -19,22 +16,24 @@ import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeId;
+import io.quorate.api.Providers;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvService;
-import io.quorate.kv.protocol.KvSink;
-import io.quorate.kv.protocol.KvStream;
 import io.quorate.kv.v1.ErrorDetail;
 import io.quorate.runtime.generation.EngineChange;
 import io.quorate.runtime.generation.Generation;
 import io.quorate.runtime.generation.SwitchableEngine;
+import io.quorate.server.config.NodeConfig;
 import io.quorate.server.kv.Failures;
+import io.quorate.server.kv.MethodTable;
+import io.quorate.server.lifecycle.Replicated;
+import io.quorate.server.program.NewcomerCheck;
+import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -49,7 +48,9 @@ import org.slf4j.LoggerFactory;
  * Serves the calls of operators at a node of a cluster. It checks no rights: the gate in front of
  * it does.
  */
-public final class AdminService implements KvService {
+@Singleton
+@Replicated
+public final class AdminService {
 
     private static final Logger LOG = LoggerFactory.getLogger(AdminService.class);
 
@@ -57,95 +58,52 @@ public final class AdminService implements KvService {
     private static final Duration SUCCESSOR_PATIENCE = Duration.ofSeconds(5);
 
     private final SwitchableEngine engine;
-    private final Backups backups;
     private final Function<String, Optional<String>> addressProblem;
-    private final Function<Member, CompletionStage<Void>> newcomerCheck;
-    private final Failures failures = new Failures(Member::clientAddress);
-    private final Map<KvMethod<?, ?>, Function<?, ? extends CompletionStage<?>>> answers =
-            new HashMap<>();
+    private final NewcomerCheck newcomers;
+    private final MethodTable table = new MethodTable(new Failures(Member::clientAddress));
 
-    /**
-     * Creates a service.
-     *
-     * @param backups the backups of the same node
-     * @param addressProblem returns the mistake in an address between nodes, if there is one
-     * @param newcomerCheck fails if a node must not join
-     */
-    public AdminService(
-            SwitchableEngine engine,
-            Backups backups,
-            Function<String, Optional<String>> addressProblem,
-            Function<Member, CompletionStage<Void>> newcomerCheck) {
+    AdminService(
+            NodeConfig config, SwitchableEngine engine, Backups backups, NewcomerCheck newcomers) {
         this.engine = engine;
-        this.backups = backups;
-        this.addressProblem = addressProblem;
-        this.newcomerCheck = newcomerCheck;
-        answer(KvMethod.MEMBERS, this::members);
-        answer(KvMethod.CHANGE_MEMBERS, this::changeMembers);
-        answer(KvMethod.TRANSFER_LEADERSHIP, this::transferLeadership);
-        answer(KvMethod.CHANGE_ENGINE, this::changeEngine);
-        answer(KvMethod.TAKE_SNAPSHOT, request -> takeSnapshot());
+        this.addressProblem = Providers.transports().named(config.transport())::addressProblem;
+        this.newcomers = newcomers;
+        table.onCall(KvMethod.MEMBERS, this::members);
+        table.onCall(
+                KvMethod.CHANGE_MEMBERS,
+                request -> changeMembers(request).exceptionallyCompose(AdminService::changeFailed));
+        table.onCall(KvMethod.TRANSFER_LEADERSHIP, this::transferLeadership);
+        table.onCall(
+                KvMethod.CHANGE_ENGINE,
+                request -> changeEngine(request).exceptionallyCompose(AdminService::changeFailed));
+        table.onCall(KvMethod.TAKE_SNAPSHOT, request -> takeSnapshot());
+        table.onStream(
+                KvMethod.BACKUP,
+                (request, sink) -> backups.begin(request.getLocal(), sink, table.failures()));
     }
 
-    private <Q extends Message, A extends Message> void answer(
-            KvMethod<Q, A> method, Function<Q, CompletionStage<A>> answer) {
-        answers.put(method, answer);
-    }
-
-    // Each function is stored under the method whose request it takes and whose reply it returns.
-    @SuppressWarnings("unchecked")
-    @Override
-    public <Q extends Message, A extends Message> CompletionStage<A> call(
-            KvMethod<Q, A> method, Q request) {
-        Function<Q, CompletionStage<A>> answer =
-                (Function<Q, CompletionStage<A>>) answers.get(method);
-        if (answer == null) {
-            return CompletableFuture.failedStage(unknown(method));
-        }
-        CompletableFuture<A> reply = new CompletableFuture<>();
-        CompletionStage<A> stage;
-        try {
-            stage = answer.apply(request);
-        } catch (RuntimeException e) {
-            return CompletableFuture.failedStage(failure(method, e));
-        }
-        stage.whenComplete(
-                (value, failure) -> {
-                    if (failure == null) {
-                        reply.complete(value);
-                    } else {
-                        reply.completeExceptionally(failure(method, failure));
-                    }
-                });
-        return reply;
-    }
-
-    private KvFailure unknown(KvMethod<?, ?> method) {
-        return failures.of(
-                new ConsensusError.Invalid(method + " is not served here").asException());
+    public KvService calls() {
+        return table;
     }
 
     /**
-     * The failure of a call. For a change of members or engine it says whether the change may still
-     * happen.
+     * Maps the failure of a change of members or engine, so that it shows whether the change may
+     * still happen.
      */
-    private KvFailure failure(KvMethod<?, ?> method, Throwable failure) {
+    private static <A> CompletionStage<A> changeFailed(Throwable failure) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null
                         ? failure.getCause()
                         : failure;
-        boolean changes = method == KvMethod.CHANGE_MEMBERS || method == KvMethod.CHANGE_ENGINE;
-        if (changes && cause instanceof ConsensusException refusal) {
+        if (cause instanceof ConsensusException refusal) {
             ConsensusError error = refusal.error();
             if (error instanceof ConsensusError.StaleMembership) {
-                return failure(KvErrorCode.STALE_MEMBERSHIP, error.message(), false);
-            }
-            if (error instanceof ConsensusError.LeadershipLost
+                cause = failure(KvErrorCode.STALE_MEMBERSHIP, error.message(), false);
+            } else if (error instanceof ConsensusError.LeadershipLost
                     || error instanceof ConsensusError.Timeout) {
-                return failure(KvErrorCode.OUTCOME_UNKNOWN, error.message(), true);
+                cause = failure(KvErrorCode.OUTCOME_UNKNOWN, error.message(), true);
             }
         }
-        return failures.of(failure);
+        return CompletableFuture.failedStage(cause);
     }
 
     private static KvFailure failure(String code, String message, boolean unknown) {
@@ -155,20 +113,6 @@ public final class AdminService implements KvService {
                         .setMessage(message)
                         .setOutcomeUnknown(unknown)
                         .build());
-    }
-
-    // The only stream is a backup, whose sink accepts the parts of one.
-    @SuppressWarnings("unchecked")
-    @Override
-    public <Q extends Message, A extends Message> KvStream open(
-            KvMethod<Q, A> method, Q request, KvSink<A> sink) {
-        if (method == KvMethod.BACKUP) {
-            BackupCall call = new BackupCall((KvSink<BackupPart>) sink, failures);
-            backups.begin(((BackupRequest) request).getLocal(), call);
-            return call;
-        }
-        sink.fail(unknown(method));
-        return KvStream.NOTHING;
     }
 
     private CompletionStage<MembersReply> members(MembersRequest request) {
@@ -237,7 +181,7 @@ public final class AdminService implements KvService {
         return CompletableFuture.allOf(
                 change.members().stream()
                         .filter(member -> present.member(member.id()).isEmpty())
-                        .map(member -> newcomerCheck.apply(member).toCompletableFuture())
+                        .map(member -> newcomers.check(member).toCompletableFuture())
                         .toArray(CompletableFuture[]::new));
     }
 

@@ -6,29 +6,33 @@ import io.quorate.admin.v1.BackupPart;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ReadMode;
 import io.quorate.api.StateSnapshot;
-import io.quorate.kv.KvDatabase;
+import io.quorate.kv.protocol.KvSink;
+import io.quorate.kv.protocol.KvStream;
+import io.quorate.kv.state.VersionedStore;
 import io.quorate.runtime.generation.ChangeStep;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.server.config.NodeConfig;
+import io.quorate.server.config.Version;
 import io.quorate.server.disk.SpareRoom;
-import io.quorate.server.thread.DaemonThreads;
+import io.quorate.server.kv.Failures;
+import io.quorate.server.kv.ReplicatedDatabase;
+import io.quorate.server.lifecycle.Replicated;
+import jakarta.inject.Singleton;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Sends backups of the state. Each belongs to one position, and does not change while it is read.
  */
-public final class Backups implements AutoCloseable {
+@Singleton
+@Replicated
+final class Backups {
 
     private static final Logger LOG = LoggerFactory.getLogger(Backups.class);
 
@@ -41,63 +45,43 @@ public final class Backups implements AutoCloseable {
     private static final long PAUSE_MILLIS = 20;
 
     private final NodeConfig config;
-    private final String version;
     private final SwitchableEngine engine;
-    private final Supplier<StateSnapshot> state;
-    private final KvDatabase database;
-    private final ExecutorService threads;
+    private final VersionedStore store;
+    private final ReplicatedDatabase database;
+    private final StateSender sender;
+    private final StateSender.Limit limit = new StateSender.Limit("backups", BACKUPS_MAX);
+
+    Backups(
+            NodeConfig config,
+            SwitchableEngine engine,
+            VersionedStore store,
+            ReplicatedDatabase database,
+            StateSender sender) {
+        this.config = config;
+        this.engine = engine;
+        this.store = store;
+        this.database = database;
+        this.sender = sender;
+    }
 
     /**
-     * Creates the backups of a node. Owns none of its parts.
-     *
-     * @param version the version of this build
-     * @param state gives a view of the present state
+     * Starts to send a backup. A local one is this node's state as it is, even without a leader.
      */
-    public Backups(
-            NodeConfig config,
-            String version,
-            SwitchableEngine engine,
-            Supplier<StateSnapshot> state,
-            KvDatabase database) {
-        this.config = config;
-        this.version = version;
-        this.engine = engine;
-        this.state = state;
-        this.database = database;
-        this.threads =
-                new ThreadPoolExecutor(
-                        0,
-                        BACKUPS_MAX,
-                        10,
-                        TimeUnit.SECONDS,
-                        new SynchronousQueue<>(),
-                        DaemonThreads.named("backup-" + config.self()));
-    }
-
-    /** Sends a backup, on a separate thread. */
-    void begin(boolean local, BackupCall call) {
-        try {
-            threads.execute(() -> send(local, call));
-        } catch (RejectedExecutionException e) {
-            call.fail(new ConsensusError.Overloaded("backups", BACKUPS_MAX).asException());
-        }
-    }
-
-    private void send(boolean local, BackupCall call) {
-        try (BackupSource source = open(local)) {
-            sendState(source, call);
-            LOG.info(
-                    "node {} has sent a backup of position {}, {} bytes",
-                    config.self(),
-                    source.position(),
-                    source.size());
-        } catch (IOException e) {
-            call.fail(new ConsensusError.StorageFailed("no backup: " + e).asException());
-        } catch (InterruptedException e) {
-            call.fail(new ConsensusError.Closed().asException());
-        } catch (RuntimeException | Error e) {
-            call.fail(e);
-        }
+    KvStream begin(boolean local, KvSink<BackupPart> sink, Failures failures) {
+        return sender.begin(
+                limit,
+                sink,
+                failures,
+                stream -> {
+                    try (BackupSource source = open(local)) {
+                        send(source, stream);
+                        LOG.info(
+                                "node {} has sent a backup of position {}, {} bytes",
+                                config.self(),
+                                source.position(),
+                                source.size());
+                    }
+                });
     }
 
     /** Waits until this node has applied every acknowledged write. */
@@ -120,7 +104,7 @@ public final class Backups implements AutoCloseable {
         if (!local) {
             awaitAcknowledged();
         }
-        try (StateSnapshot view = state.get()) {
+        try (StateSnapshot view = store.view()) {
             if (view.position() == 0) {
                 throw new ConsensusError.Invalid(
                                 "there is nothing to save: no write was decided yet")
@@ -134,9 +118,8 @@ public final class Backups implements AutoCloseable {
         }
     }
 
-    private void sendState(BackupSource source, BackupCall call)
-            throws IOException, InterruptedException {
-        call.send(
+    private void send(BackupSource source, OutgoingStream<BackupPart> stream) throws IOException {
+        stream.send(
                 BackupPart.newBuilder()
                         .setHeader(
                                 BackupHeader.newBuilder()
@@ -146,24 +129,14 @@ public final class Backups implements AutoCloseable {
                                         .setPosition(source.position())
                                         .setSize(source.size())
                                         .setTimeMillis(System.currentTimeMillis())
-                                        .setVersion(version))
+                                        .setVersion(Version.TEXT))
                         .build());
-        call.sendAll(source.bytes());
-        call.send(
+        OutputStream out = stream.chunks(chunk -> BackupPart.newBuilder().setState(chunk).build());
+        source.bytes().transferTo(out);
+        out.flush();
+        stream.send(
                 BackupPart.newBuilder()
                         .setEnd(BackupEnd.newBuilder().setCrc32C(source.crc32c()))
                         .build());
-        call.end();
-    }
-
-    /** Breaks off the backups that are being sent. */
-    @Override
-    public void close() {
-        threads.shutdownNow();
-        try {
-            threads.awaitTermination(10, TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
     }
 }

@@ -23,9 +23,9 @@ final class ClockReadings {
     private final long ownMillis;
 
     /** The last readings of other nodes' clocks, minus the monotonic clock at their arrival. */
-    private final Map<NodeId, Long> told = new ConcurrentHashMap<>();
+    private final Map<NodeId, Long> offsets = new ConcurrentHashMap<>();
 
-    /** The values of {@link #told} in order. Every command needs their median. */
+    /** The values of {@link #offsets} in order. Every command needs their median. */
     private volatile List<Long> sorted = List.of();
 
     /**
@@ -47,17 +47,13 @@ final class ClockReadings {
         return wallMillis.getAsLong();
     }
 
-    synchronized void told(NodeId from, long millis) {
-        told.put(from, millis - monotonicMillis());
-        sorted = told.values().stream().sorted().toList();
+    synchronized void record(NodeId from, long millis) {
+        offsets.put(from, millis - monotonicMillis());
+        sorted = offsets.values().stream().sorted().toList();
     }
 
     boolean knowsOthers() {
         return !sorted.isEmpty();
-    }
-
-    boolean isKnown(NodeId node) {
-        return told.containsKey(node);
     }
 
     /**

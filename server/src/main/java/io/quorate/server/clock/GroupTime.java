@@ -30,7 +30,7 @@ final class GroupTime implements LongSupplier {
     }
 
     /** Reads the group's time. Called at intervals, so that a new leader continues from there. */
-    void look() {
+    void sample() {
         seen.accumulateAndGet(applied.getAsLong() - readings.monotonicMillis(), Math::max);
     }
 
@@ -40,7 +40,7 @@ final class GroupTime implements LongSupplier {
     }
 
     private long sinceSeen() {
-        look();
+        sample();
         return seen.get() + readings.monotonicMillis();
     }
 

@@ -2,20 +2,16 @@ package io.quorate.server.digest;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
-import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
-import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeSet;
-import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,88 +21,70 @@ import org.slf4j.LoggerFactory;
  * it has diverged. Used by one thread.
  */
 final class DivergenceCheck {
-
     private static final Logger LOG = LoggerFactory.getLogger(DivergenceCheck.class);
+
+    /** The digests that the peers have reported. */
+    interface PeerDigests {
+        Optional<Bytes> at(NodeId peer, long position);
+    }
 
     private final NodeId self;
     private final Supplier<Membership> membership;
     private final Supplier<SortedMap<Long, Bytes>> own;
-    private final Function<Member, Map<Long, Bytes>> peers;
-    private final Consumer<ConsensusError.Diverged> onDiverged;
+    private final PeerDigests peers;
 
     /** All positions up to here are settled, or no longer compared. */
     private long settled;
 
-    /**
-     * Creates a check.
-     *
-     * @param own the last digests of this replica
-     * @param peers asks a member for its last digests; returns none if it does not answer
-     * @param onDiverged called once, if this replica has diverged
-     */
     DivergenceCheck(
             NodeId self,
             Supplier<Membership> membership,
             Supplier<SortedMap<Long, Bytes>> own,
-            Function<Member, Map<Long, Bytes>> peers,
-            Consumer<ConsensusError.Diverged> onDiverged) {
+            PeerDigests peers) {
         this.self = self;
         this.membership = membership;
         this.own = own;
         this.peers = peers;
-        this.onDiverged = onDiverged;
     }
 
-    /** Asks the peers if there are open positions. Returns whether this replica has diverged. */
-    boolean run() {
-        SortedMap<Long, Bytes> open = own.get().tailMap(settled + 1);
-        if (open.isEmpty()) {
-            return false;
-        }
-        List<Member> voters = new ArrayList<>(membership.get().members());
-        voters.removeIf(member -> !member.isVoter());
-        Map<NodeId, Map<Long, Bytes>> said = new HashMap<>();
-        for (Member voter : voters) {
-            said.put(voter.id(), voter.id().equals(self) ? open : peers.apply(voter));
-        }
-        for (long position : new TreeSet<>(open.keySet())) {
-            Bytes mine = Objects.requireNonNull(open.get(position));
-            Optional<ConsensusError.Diverged> diverged = judge(position, mine, voters, said);
+    /** Compares the unsettled positions, and returns the first at which this replica differs. */
+    Optional<ConsensusError.Diverged> run() {
+        for (Map.Entry<Long, Bytes> digest : own.get().tailMap(settled + 1).entrySet()) {
+            Optional<ConsensusError.Diverged> diverged =
+                    compare(digest.getKey(), digest.getValue());
             if (diverged.isPresent()) {
-                onDiverged.accept(diverged.get());
-                return true;
+                return diverged;
             }
         }
-        return false;
+        return Optional.empty();
     }
 
-    private Optional<ConsensusError.Diverged> judge(
-            long position, Bytes mine, List<Member> voters, Map<NodeId, Map<Long, Bytes>> said) {
-        List<Bytes> digests = new ArrayList<>();
-        StringBuilder told = new StringBuilder();
-        for (Member voter : voters) {
-            Bytes digest = said.getOrDefault(voter.id(), Map.of()).get(position);
-            if (digest != null) {
-                digests.add(digest);
-                told.append(" node ").append(voter.id()).append(' ').append(digest.toHex());
-            }
+    private Optional<ConsensusError.Diverged> compare(long position, Bytes mine) {
+        Collection<NodeId> voters = membership.get().voters();
+        Map<NodeId, Bytes> digests = new TreeMap<>();
+        for (NodeId voter : voters) {
+            (voter.equals(self) ? Optional.of(mine) : peers.at(voter, position))
+                    .ifPresent(digest -> digests.put(voter, digest));
         }
-        DigestVotes votes = new DigestVotes(voters.size(), digests);
-        Optional<Bytes> majority = votes.majority();
-        if (majority.isPresent()) {
-            settled = Math.max(settled, position);
-            return majority.get().equals(mine)
-                    ? Optional.empty()
-                    : Optional.of(new ConsensusError.Diverged(position, mine, majority.get()));
-        }
-        if (votes.isSplit()) {
-            settled = Math.max(settled, position);
+        DigestVotes votes = new DigestVotes(voters.size(), List.copyOf(digests.values()));
+        if (votes.majority().isPresent()) {
+            settled = position;
+        } else if (votes.isSplit()) {
+            settled = position;
             LOG.error(
                     "the states of the replicas differ at position {}, and no majority agrees:{};"
                             + " compare them by hand",
                     position,
-                    told);
+                    describe(digests));
         }
-        return Optional.empty();
+        return votes.majority()
+                .filter(majority -> !majority.equals(mine))
+                .map(majority -> new ConsensusError.Diverged(position, mine, majority));
+    }
+
+    private static String describe(Map<NodeId, Bytes> digests) {
+        return digests.entrySet().stream()
+                .map(each -> " node " + each.getKey() + " " + each.getValue().toHex())
+                .collect(Collectors.joining());
     }
 }

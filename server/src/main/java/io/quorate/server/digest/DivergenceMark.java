@@ -2,6 +2,7 @@ package io.quorate.server.digest;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
+import io.quorate.api.support.DurableFiles;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
@@ -19,20 +20,18 @@ public final class DivergenceMark {
     private static final String OWN = "own-digest";
     private static final String MAJORITY = "majority-digest";
 
+    private final Path directory;
     private final Path file;
 
     public DivergenceMark(Path dataDirectory) {
+        this.directory = dataDirectory;
         this.file = dataDirectory.resolve(NAME);
     }
 
-    /** Writes the file, which outlives the process. */
+    /** Writes the file durably. */
     public void set(ConsensusError.Diverged why) throws IOException {
-        Path folder = file.toAbsolutePath().getParent();
-        if (folder != null && !Files.isDirectory(folder)) {
-            // This method does not accept a link to a folder.
-            Files.createDirectories(folder);
-        }
-        Files.writeString(
+        DurableFiles.createDirectories(directory);
+        DurableFiles.write(
                 file,
                 POSITION
                         + "="
@@ -79,6 +78,6 @@ public final class DivergenceMark {
 
     /** Deletes the file, because the state was replaced. */
     void clear() throws IOException {
-        Files.deleteIfExists(file);
+        DurableFiles.delete(file);
     }
 }

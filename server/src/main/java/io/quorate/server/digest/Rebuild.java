@@ -1,6 +1,5 @@
 package io.quorate.server.digest;
 
-import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.EngineEvent;
 import io.quorate.api.Member;
@@ -9,13 +8,12 @@ import io.quorate.api.Settings;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StorageContext;
 import io.quorate.api.StorageProvider;
-import io.quorate.kv.KvContents;
-import io.quorate.kv.KvSnapshotFormat;
+import io.quorate.api.support.DurableFiles;
 import io.quorate.kv.protocol.KvConnection;
 import io.quorate.kv.protocol.KvFailure;
-import io.quorate.kv.protocol.KvSecurity;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.Part;
+import io.quorate.server.peer.PeerConnections;
 import io.quorate.server.trial.EngineTrial;
 import io.quorate.server.trial.TrialState;
 import java.io.BufferedInputStream;
@@ -25,7 +23,6 @@ import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -69,7 +66,7 @@ public final class Rebuild {
                 continue;
             }
             try {
-                long position = rebuild.fetch(member.clientAddress(), config.clients().asClient());
+                long position = rebuild.fetch(config, member.clientAddress());
                 rebuild.setAside();
                 LOG.info(
                         "node {} is rebuilt from the state of node {} at position {}",
@@ -114,13 +111,10 @@ public final class Rebuild {
                 new RebuiltStateMachine(new TrialState(Long.MAX_VALUE)));
     }
 
-    private long fetch(String clientAddress, KvSecurity security) throws IOException {
-        if (!Files.isDirectory(directory)) {
-            // This method does not accept a link to a folder.
-            Files.createDirectories(directory);
-        }
+    private long fetch(NodeConfig config, String clientAddress) throws IOException {
+        DurableFiles.createDirectories(directory);
         Path part = directory.resolve(PART);
-        KvConnection connection = Replicas.connect(clientAddress, security);
+        KvConnection connection = PeerConnections.open(config, clientAddress);
         try (FileChannel out =
                 FileChannel.open(
                         part,
@@ -131,7 +125,7 @@ public final class Rebuild {
             out.force(true);
             check(position, part);
             deleteStates();
-            Files.move(part, file(position), StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.move(part, file(position));
             return position;
         } finally {
             connection.close();
@@ -141,27 +135,18 @@ public final class Rebuild {
     /** Checks the received state before the old one is replaced. */
     private static void check(long position, Path part) throws IOException {
         try (InputStream in = new BufferedInputStream(Files.newInputStream(part))) {
-            KvSnapshotFormat.read(
-                    position,
-                    in,
-                    new KvContents.Visitor() {
-                        @Override
-                        public void columnFamily(String name) {}
-
-                        @Override
-                        public void entry(Bytes key, Bytes value) {}
-                    });
+            new TrialState(0).restore(position, in);
         }
     }
 
     private void setAside() throws IOException {
-        Path store = directory.resolve("kv");
+        Path store = directory.resolve(NodeConfig.STORE_FOLDER);
         if (Files.exists(store)) {
             int number = 1;
             while (Files.exists(aside(number))) {
                 number++;
             }
-            Files.move(store, aside(number), StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.move(store, aside(number));
             LOG.info("the state that this node had is in {}", aside(number));
         }
         new DivergenceMark(directory).clear();
@@ -243,7 +228,7 @@ public final class Rebuild {
     private void deleteStates() throws IOException {
         Optional<Long> old = position();
         while (old.isPresent()) {
-            Files.delete(file(old.get()));
+            DurableFiles.delete(file(old.get()));
             old = position();
         }
     }

@@ -1,13 +1,13 @@
 package io.quorate.server.digest;
 
+import com.google.common.hash.Funnels;
+import com.google.common.hash.Hasher;
+import com.google.common.hash.Hashing;
 import io.quorate.api.Bytes;
 import io.quorate.api.StateSnapshot;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.security.DigestOutputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
@@ -106,19 +106,11 @@ final class StateDigests {
     }
 
     private static Bytes of(StateSnapshot held) throws IOException {
-        MessageDigest sha256;
-        try {
-            sha256 = MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
-        OutputStream out =
-                new BufferedOutputStream(
-                        new DigestOutputStream(OutputStream.nullOutputStream(), sha256),
-                        BUFFER_BYTES);
+        Hasher sha256 = Hashing.sha256().newHasher();
+        OutputStream out = new BufferedOutputStream(Funnels.asOutputStream(sha256), BUFFER_BYTES);
         held.writeTo(out);
         out.flush();
-        return Bytes.wrap(sha256.digest());
+        return Bytes.wrap(sha256.hash().asBytes());
     }
 
     private void keep(long position, Bytes digest) {

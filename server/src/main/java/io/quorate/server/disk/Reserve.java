@@ -77,11 +77,11 @@ final class Reserve {
     Room open() throws IOException {
         // This check counts as one of them.
         pause = 2;
-        return look();
+        return check();
     }
 
     /** Checks the disk, and enlarges or removes the reserve. */
-    Room look() throws IOException {
+    Room check() throws IOException {
         long size = volume.sizeBytes();
         if (size == 0) {
             return Room.UNLIMITED;

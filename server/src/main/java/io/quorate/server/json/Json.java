@@ -1,11 +1,16 @@
 package io.quorate.server.json;
 
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonNull;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Writes JSON objects on one line. */
+/** Builds a JSON object field by field. Gson writes it, on one line. */
 public final class Json {
 
     private final Map<String, @Nullable Object> fields = new LinkedHashMap<>();
@@ -22,59 +27,29 @@ public final class Json {
 
     @Override
     public String toString() {
-        StringBuilder out = new StringBuilder();
-        write(out, this);
-        return out.toString();
+        return toTree(this).toString();
     }
 
-    private static void write(StringBuilder out, @Nullable Object value) {
-        if (value instanceof Json object) {
-            writeObject(out, object.fields);
-        } else if (value instanceof List<?> list) {
-            writeList(out, list);
-        } else if (value instanceof Number || value instanceof Boolean || value == null) {
-            out.append(value);
-        } else {
-            writeText(out, value.toString());
+    /** JSON has no NaN and no infinity, so these become null. */
+    private static JsonElement toTree(@Nullable Object value) {
+        if (value instanceof Json json) {
+            JsonObject object = new JsonObject();
+            json.fields.forEach((name, field) -> object.add(name, toTree(field)));
+            return object;
         }
-    }
-
-    private static void writeObject(StringBuilder out, Map<String, @Nullable Object> fields) {
-        out.append('{');
-        String separator = "";
-        for (Map.Entry<String, @Nullable Object> field : fields.entrySet()) {
-            out.append(separator);
-            writeText(out, field.getKey());
-            out.append(':');
-            write(out, field.getValue());
-            separator = ",";
+        if (value instanceof List<?> list) {
+            JsonArray array = new JsonArray();
+            list.forEach(element -> array.add(toTree(element)));
+            return array;
         }
-        out.append('}');
-    }
-
-    private static void writeList(StringBuilder out, List<?> values) {
-        out.append('[');
-        String separator = "";
-        for (Object value : values) {
-            out.append(separator);
-            write(out, value);
-            separator = ",";
+        if (value instanceof Number number) {
+            return Double.isFinite(number.doubleValue())
+                    ? new JsonPrimitive(number)
+                    : JsonNull.INSTANCE;
         }
-        out.append(']');
-    }
-
-    private static void writeText(StringBuilder out, String text) {
-        out.append('"');
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            if (c == '"' || c == '\\') {
-                out.append('\\').append(c);
-            } else if (c < 0x20) {
-                out.append(String.format("\\u%04x", (int) c));
-            } else {
-                out.append(c);
-            }
+        if (value instanceof Boolean truth) {
+            return new JsonPrimitive(truth);
         }
-        out.append('"');
+        return value == null ? JsonNull.INSTANCE : new JsonPrimitive(value.toString());
     }
 }

@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Reads commands and faults from the requests of clients. */
-final class Commands {
+public final class Commands {
 
     private Commands() {}
 
@@ -155,7 +155,7 @@ final class Commands {
      *
      * @throws KvException if it is invalid
      */
-    static Fault fault(SetFaultRequest request) {
+    public static Fault fault(SetFaultRequest request) {
         if (request.getKind() == SetFaultRequest.Kind.UNRECOGNIZED
                 || request.getOn() == SetFaultRequest.Operation.UNRECOGNIZED) {
             throw new KvException(new KvError.Invalid("the fault is not known here"));

@@ -85,14 +85,14 @@ public final class Failures {
 
     /** The failure of a call. */
     public KvFailure of(Throwable failure) {
-        return KvFailure.answer(detail(failure));
-    }
-
-    private ErrorDetail detail(Throwable failure) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null
                         ? failure.getCause()
                         : failure;
+        return cause instanceof KvFailure mapped ? mapped : KvFailure.answer(detail(cause));
+    }
+
+    private ErrorDetail detail(Throwable cause) {
         if (cause instanceof KvException invalid) {
             return detail(invalid.error().code(), invalid.error().message());
         }

@@ -3,6 +3,7 @@ package io.quorate.server.kv;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
+import io.quorate.api.Member;
 import io.quorate.api.ProposalResult;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
@@ -34,10 +35,11 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The database of a node in a cluster: proposes writes, and reads when the engine permits it. */
+/** The database of a node: proposes writes to its engine, and reads once the engine allows it. */
 public final class ReplicatedDatabase implements KvDatabase {
 
     private final ConsensusEngine engine;
+    private final Leadership leadership;
     private final VersionedStore store;
     private final CommandCheck check;
     private final ExpiryReads reads;
@@ -63,6 +65,7 @@ public final class ReplicatedDatabase implements KvDatabase {
             Executor watchers,
             LongSupplier clockMillis) {
         this.engine = engine;
+        this.leadership = new Leadership(engine);
         this.store = store;
         this.check = new CommandCheck(limits);
         this.reads = new ExpiryReads(store, limits, clockMillis);
@@ -80,6 +83,11 @@ public final class ReplicatedDatabase implements KvDatabase {
     /** Refuses writes while this node leads; empty to take them again. */
     public void refuseWrites(Optional<ConsensusError> why) {
         writesRefusal = why;
+    }
+
+    /** Whether another node is known to lead, so that this one refuses writes. */
+    public boolean isFollower() {
+        return leadership.otherLeader().isPresent();
     }
 
     private void requireServing() {
@@ -115,6 +123,11 @@ public final class ReplicatedDatabase implements KvDatabase {
         ConsensusError why = refusal;
         if (why != null) {
             return CompletableFuture.failedStage(why.asException());
+        }
+        Optional<Member> leader = leadership.otherLeader();
+        if (leader.isPresent()) {
+            return CompletableFuture.failedStage(
+                    new ConsensusError.NotLeader(leader).asException());
         }
         Optional<ConsensusError> noWrites = writesRefusal;
         if (noWrites.isPresent() && engine.status().leading()) {
@@ -195,7 +208,7 @@ public final class ReplicatedDatabase implements KvDatabase {
     public CompletionStage<ChangePage> changes(ChangeQuery query, ReadMode mode) {
         return engine.read(mode)
                 .thenApplyAsync(
-                        permission -> answer(permission, () -> store.changes(query)), watchers);
+                        readIndex -> answer(readIndex, () -> store.changes(query)), watchers);
     }
 
     @Override
@@ -211,22 +224,22 @@ public final class ReplicatedDatabase implements KvDatabase {
     /** A read that takes no longer than it would to hand it to another thread. */
     private <T> CompletionStage<T> readPoint(ReadMode mode, Supplier<T> query) {
         return mode.equals(ReadMode.LINEARIZABLE)
-                ? linearizable.read(permission -> answer(permission, query))
+                ? linearizable.read(readIndex -> answer(readIndex, query))
                 : read(mode, query);
     }
 
     private <T> CompletionStage<T> read(ReadMode mode, Supplier<T> query) {
-        return engine.read(mode).thenApplyAsync(permission -> answer(permission, query), readers);
+        return engine.read(mode).thenApplyAsync(readIndex -> answer(readIndex, query), readers);
     }
 
-    private <T> T answer(ReadResult permission, Supplier<T> query) {
+    private <T> T answer(ReadResult readIndex, Supplier<T> query) {
         requireServing();
-        if (permission instanceof ReadResult.Refused refused) {
+        if (readIndex instanceof ReadResult.Refused refused) {
             throw refused.error().asException();
         }
         T answer = query.get();
         requireServing();
-        if (!((ReadResult.Ready) permission).stillValid().getAsBoolean()) {
+        if (!((ReadResult.Ready) readIndex).stillValid().getAsBoolean()) {
             throw new ConsensusError.LeadershipLost("the lease ran out during the read")
                     .asException();
         }

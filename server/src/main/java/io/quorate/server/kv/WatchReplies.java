@@ -5,7 +5,6 @@ import io.quorate.api.Bytes;
 import io.quorate.kv.ChangePage;
 import io.quorate.kv.ChangeQuery;
 import io.quorate.kv.KvChange;
-import io.quorate.kv.KvException;
 import io.quorate.kv.protocol.KvSink;
 import io.quorate.kv.protocol.KvStream;
 import io.quorate.kv.v1.Change;
@@ -25,17 +24,12 @@ final class WatchReplies implements Watch.Client {
 
     static KvStream begin(
             Watches watches, Failures failures, WatchRequest request, KvSink<WatchReply> sink) {
-        ChangeQuery query;
-        try {
-            query =
-                    new ChangeQuery(
-                            request.getColumnFamily(),
-                            Bytes.wrap(request.getPrefix().toByteArray()),
-                            request.getFromVersion());
-        } catch (KvException e) {
-            sink.fail(failures.of(e));
-            return KvStream.NOTHING;
-        }
+        ChangeQuery query =
+                new ChangeQuery(
+                        request.getColumnFamily(),
+                        Bytes.wrap(request.getPrefix().toByteArray()),
+                        request.getFromVersion());
+
         Watch watch = watches.make(query, new WatchReplies(sink, failures));
         watches.begin(watch);
         return new KvStream() {

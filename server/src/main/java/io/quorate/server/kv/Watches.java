@@ -3,7 +3,10 @@ package io.quorate.server.kv;
 import io.quorate.api.ConsensusError;
 import io.quorate.kv.ChangeQuery;
 import io.quorate.kv.KvDatabase;
+import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.thread.DaemonThreads;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
@@ -21,7 +24,8 @@ import org.slf4j.LoggerFactory;
  * applied, when its client has room, and once a second. They need no leader, since applied changes
  * are decided. They run on their own thread: the thread that applies only wakes it.
  */
-public final class Watches implements AutoCloseable {
+@Singleton
+public final class Watches implements NodeService, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Watches.class);
 
@@ -38,12 +42,12 @@ public final class Watches implements AutoCloseable {
 
     private volatile boolean closed;
 
-    /**
-     * Starts to serve watches of a database. Does not own it.
-     *
-     * @param nanoTime the clock, as {@link System#nanoTime}
-     */
-    public Watches(KvDatabase database, LongSupplier nanoTime) {
+    @Inject
+    Watches(KvDatabase database) {
+        this(database, System::nanoTime);
+    }
+
+    Watches(KvDatabase database, LongSupplier nanoTime) {
         this.shared =
                 new Watch.Shared(
                         database,
@@ -102,6 +106,16 @@ public final class Watches implements AutoCloseable {
             watch.end(new ConsensusError.Closed().asException());
         }
         watch.tick();
+    }
+
+    @Override
+    public Phase phase() {
+        return Phase.STREAMS;
+    }
+
+    @Override
+    public void stop() {
+        close();
     }
 
     /** Ends all watches. Their clients can continue at another node. */

@@ -7,7 +7,7 @@ import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.kv.v1.StatusRequest;
 import io.quorate.server.config.NodeConfig;
-import io.quorate.server.digest.Replicas;
+import io.quorate.server.peer.PeerConnections;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -57,8 +57,7 @@ final class FirstEngine {
     }
 
     private static Optional<String> ask(NodeConfig config, Member member) {
-        KvConnection connection =
-                Replicas.connect(member.clientAddress(), config.clients().asClient());
+        KvConnection connection = PeerConnections.open(config, member.clientAddress());
         try {
             StatusReply status =
                     connection

@@ -10,6 +10,6 @@ public final class NodeRebuild {
 
     /** See {@link NodeRepair#rebuild}. */
     public static long prepare(NodeConfig config) {
-        return new NodeRepair(config, Node.GROUP, new NodeParts(config)).rebuild();
+        return new NodeRepair(config, new NodeParts(config)).rebuild();
     }
 }

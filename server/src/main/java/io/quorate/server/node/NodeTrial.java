@@ -3,6 +3,7 @@ package io.quorate.server.node;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
+import io.quorate.api.ReservedGroups;
 import io.quorate.api.Settings;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StorageContext;
@@ -59,11 +60,13 @@ public final class NodeTrial {
     public static SortedMap<Integer, String> engines(
             StorageProvider storages, Path log, StorageReport owner) {
         if (!owner.engine().equals(StoredGroup.CHANGED)) {
-            return new TreeMap<>(Map.of(Node.GROUP, owner.engine()));
+            return new TreeMap<>(Map.of(ReservedGroups.SERVER_STATE, owner.engine()));
         }
         try (StoredGroup stored =
                 StoredGroup.open(
-                        storages::openForTrial, context(storages, log, owner), Node.GROUP)) {
+                        storages::openForTrial,
+                        context(storages, log, owner),
+                        ReservedGroups.SERVER_STATE)) {
             return new TreeMap<>(stored.enginesByLog());
         }
     }

@@ -2,18 +2,14 @@ package io.quorate.server.observe;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
-import io.quorate.api.ConsensusError;
-import io.quorate.api.ConsensusException;
-import io.quorate.kv.KvError;
-import io.quorate.kv.KvException;
-import io.quorate.kv.OutcomeUnknownException;
-import io.quorate.kv.ProgramMissingException;
+import io.quorate.kv.KvErrorCode;
+import io.quorate.kv.protocol.KvFailure;
+import io.quorate.kv.v1.ErrorDetail;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import org.HdrHistogram.Histogram;
@@ -30,7 +26,11 @@ final class CallMeter {
         CONFLICT,
         /** The request makes no sense. */
         INVALID,
-        /** Nothing happened; the caller may try again. */
+        /** The leader has answered the forwarded call, and has counted its outcome. */
+        FORWARDED,
+        /** The caller was given the leader's address, and retries there. */
+        REDIRECTED,
+        /** Nothing happened; the caller may retry. */
         REFUSED,
         /** It is unknown whether the call took effect. */
         UNKNOWN,
@@ -79,58 +79,50 @@ final class CallMeter {
     }
 
     /**
-     * Records a call that ended now.
+     * Records a call that has just ended.
      *
-     * @param begun the time of its start, by {@link System#nanoTime}
-     * @param failure its failure; null if it succeeded
+     * @param startNanos its start, by {@link System#nanoTime}
+     * @param failure its {@link KvFailure}; null if it succeeded
      */
-    void ended(long begun, @Nullable Throwable failure) {
-        long nanos = Math.max(0, System.nanoTime() - begun);
-        Outcome outcome = outcome(failure);
-        timer(outcome).record(nanos, TimeUnit.NANOSECONDS);
+    void record(long startNanos, @Nullable Throwable failure, boolean isForwarded) {
+        long nanos = Math.max(0, System.nanoTime() - startNanos);
+        Outcome outcome = failure == null ? Outcome.OK : outcome(KvFailure.of(failure).detail());
+        if (isForwarded) {
+            outcome = afterForwarding(outcome);
+        }
+        Objects.requireNonNull(timers.get(outcome)).record(nanos, TimeUnit.NANOSECONDS);
         if (outcome == Outcome.OK) {
             micros.recordValue(Math.min(MICROS_MAX, TimeUnit.NANOSECONDS.toMicros(nanos)));
-        } else if (!isForAnother(failure)) {
+        } else if (outcome != Outcome.FORWARDED && outcome != Outcome.REDIRECTED) {
             failures.increment();
         }
     }
 
-    /** The leader answers such a call, and counts it. */
-    private static boolean isForAnother(@Nullable Throwable failure) {
-        return cause(failure) instanceof ConsensusException refusal
-                && refusal.error() instanceof ConsensusError.NotLeader elsewhere
-                && elsewhere.leader().isPresent();
+    private static Outcome outcome(ErrorDetail error) {
+        return switch (error.getCode()) {
+            case KvErrorCode.CONFLICT, KvErrorCode.TOO_OLD -> Outcome.CONFLICT;
+            case KvErrorCode.VERSION_AHEAD,
+                    KvErrorCode.SESSION_EXPIRED,
+                    KvErrorCode.SEQUENCE_ERROR ->
+                    Outcome.INVALID;
+            case KvErrorCode.NOT_LEADER ->
+                    error.getLeader() == 0 ? Outcome.REFUSED : Outcome.REDIRECTED;
+            case KvErrorCode.OUTCOME_UNKNOWN -> Outcome.UNKNOWN;
+            case KvErrorCode.INTERNAL -> Outcome.FAILED;
+            default ->
+                    error.getCode().startsWith(KvErrorCode.INVALID)
+                            ? Outcome.INVALID
+                            : Outcome.REFUSED;
+        };
     }
 
-    private static @Nullable Throwable cause(@Nullable Throwable failure) {
-        Throwable cause = failure;
-        while (cause instanceof CompletionException && cause.getCause() != null) {
-            cause = cause.getCause();
-        }
-        return cause;
-    }
-
-    private Timer timer(Outcome outcome) {
-        return Objects.requireNonNull(timers.get(outcome));
-    }
-
-    static Outcome outcome(@Nullable Throwable failure) {
-        Throwable cause = cause(failure);
-        if (cause == null) {
-            return Outcome.OK;
-        }
-        if (cause instanceof KvException invalid) {
-            KvError error = invalid.error();
-            return error instanceof KvError.Conflict || error instanceof KvError.VersionTooOld
-                    ? Outcome.CONFLICT
-                    : Outcome.INVALID;
-        }
-        if (cause instanceof OutcomeUnknownException) {
-            return Outcome.UNKNOWN;
-        }
-        return cause instanceof ConsensusException || cause instanceof ProgramMissingException
-                ? Outcome.REFUSED
-                : Outcome.FAILED;
+    /** A forwarded call is redirected only if the leader was unreachable, which is a failure. */
+    private static Outcome afterForwarding(Outcome outcome) {
+        return switch (outcome) {
+            case OK, CONFLICT, INVALID, FORWARDED -> Outcome.FORWARDED;
+            case REDIRECTED, REFUSED -> Outcome.REFUSED;
+            case UNKNOWN, FAILED -> outcome;
+        };
     }
 
     /** The calls that ended since the last interval. Called by one thread. */

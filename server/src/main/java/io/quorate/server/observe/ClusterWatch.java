@@ -1,57 +1,63 @@
 package io.quorate.server.observe;
 
-import io.quorate.kv.protocol.KvConnection;
 import io.quorate.kv.protocol.KvMethod;
-import io.quorate.kv.protocol.KvProtocol;
-import io.quorate.kv.protocol.KvSecurity;
 import io.quorate.kv.protocol.KvTls;
 import io.quorate.kv.v1.MemberStatus;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.kv.v1.StatusRequest;
+import io.quorate.server.config.NodeConfig;
 import io.quorate.server.json.StoppedNodes;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
+import io.quorate.server.lifecycle.NodeService;
+import io.quorate.server.peer.PeerConnections;
+import io.quorate.server.thread.Scheduler;
+import jakarta.inject.Singleton;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 
 /**
- * The cluster as this node sees it. Each member is asked at its address for clients, only while
- * there are viewers, and once a second for all of them together.
+ * The cluster as this node sees it. It requests each member's status at its client port, only while
+ * there are viewers, and at most once a second for all of them together.
  */
-final class ClusterWatch implements AutoCloseable {
+@Singleton
+final class ClusterWatch implements NodeService {
+    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(1);
-    private static final long IDLE_NANOS_MAX = TimeUnit.SECONDS.toNanos(30);
+    /** The members' answers are dropped after this time without a viewer. */
+    private static final long IDLE_MILLIS_MAX = 30_000;
 
     private final NodeView self;
     private final RecentPast past;
-    private final KvSecurity security;
+    private final PeerConnections connections;
+    private final Optional<KvTls> tls;
+    private final Scheduler scheduler;
     private final AtomicLong numbers = new AtomicLong();
-    private final Map<String, KvConnection> connections = new HashMap<>();
     private final TreeMap<Integer, WatchedNode> nodes = new TreeMap<>();
-    private long lastLook = System.nanoTime();
-    private boolean closed;
+    private boolean wasViewed;
 
-    /**
-     * Starts without connections.
-     *
-     * @param security how this node identifies itself to other nodes, as their client
-     */
-    ClusterWatch(NodeView self, RecentPast past, KvSecurity security) {
+    ClusterWatch(
+            NodeConfig config,
+            NodeView self,
+            NodeHistory history,
+            PeerConnections connections,
+            Scheduler scheduler) {
         this.self = self;
-        this.past = past;
-        this.security = security;
+        this.past = history.past();
+        this.connections = connections;
+        this.tls = config.clients().asClient().tls();
+        this.scheduler = scheduler;
+    }
+
+    @Override
+    public void start() {
+        scheduler.every(IDLE_MILLIS_MAX, this::forgetIfIdle);
     }
 
     /**
-     * Asks all members. Waits for those that usually answer, 1 s at most.
+     * Polls all members. Waits at most 1 s, and only for those that usually answer.
      *
      * @return the members by their numbers
      */
@@ -59,114 +65,63 @@ final class ClusterWatch implements AutoCloseable {
         StatusReply own = self.status();
         TreeMap<Integer, WatchedNode> seen = new TreeMap<>();
         synchronized (this) {
-            lastLook = System.nanoTime();
-            seen.put(own.getNode(), nodes.computeIfAbsent(own.getNode(), node -> ownNode()));
+            wasViewed = true;
+            seen.put(
+                    own.getNode(),
+                    nodes.computeIfAbsent(own.getNode(), node -> watched(this::ownStatus)));
             for (MemberStatus member : own.getMembersList()) {
                 seen.put(
-                        member.getNode(), nodes.computeIfAbsent(member.getNode(), this::otherNode));
+                        member.getNode(),
+                        nodes.computeIfAbsent(
+                                member.getNode(),
+                                node -> watched(request -> statusOf(node, request))));
             }
             nodes.keySet().retainAll(seen.keySet());
-            closeOthers(own.getMembersList());
         }
-        List<CompletableFuture<Void>> answers = new ArrayList<>();
-        seen.values().forEach(node -> answers.add(node.refresh()));
-        answers.forEach(CompletableFuture::join);
+        seen.values().stream().map(WatchedNode::refresh).toList().forEach(CompletableFuture::join);
         return seen;
     }
 
-    /** Closes the connections to members that were removed, or have another address now. */
-    private void closeOthers(List<MemberStatus> members) {
-        Set<String> addresses =
-                members.stream().map(MemberStatus::getClientAddress).collect(Collectors.toSet());
-        connections
-                .entrySet()
-                .removeIf(
-                        connection -> {
-                            boolean isOld = !addresses.contains(connection.getKey());
-                            if (isOld) {
-                                connection.getValue().close();
-                            }
-                            return isOld;
-                        });
-    }
-
-    /** The files of TLS with which clients reach the members; empty if there is no TLS. */
+    /** The TLS files with which clients reach the members; empty without TLS. */
     Optional<KvTls> tls() {
-        return security.tls();
+        return tls;
     }
 
-    /** The highest number among the past seconds and events that this node has received. */
+    /** The highest number among the samples and events that this node has received. */
     long last() {
         return numbers.get();
     }
 
-    private WatchedNode ownNode() {
-        return new WatchedNode(
-                request ->
-                        CompletableFuture.completedFuture(
-                                self.status().toBuilder()
-                                        .setPast(past.after(request.getPastAfterMillis()))
-                                        .build()),
-                numbers::incrementAndGet,
-                System::nanoTime);
+    private WatchedNode watched(Function<StatusRequest, CompletableFuture<StatusReply>> status) {
+        return new WatchedNode(status, numbers::incrementAndGet, scheduler::nanoTime);
     }
 
-    private WatchedNode otherNode(int node) {
-        return new WatchedNode(
-                request -> ask(node, request), numbers::incrementAndGet, System::nanoTime);
+    private CompletableFuture<StatusReply> ownStatus(StatusRequest request) {
+        return CompletableFuture.completedFuture(
+                self.status().toBuilder()
+                        .setPast(past.after(request.getPastAfterMillis()))
+                        .build());
     }
 
-    private CompletableFuture<StatusReply> ask(int node, StatusRequest request) {
+    private CompletableFuture<StatusReply> statusOf(int node, StatusRequest request) {
         String address =
                 self.status().getMembersList().stream()
                         .filter(member -> member.getNode() == node)
                         .findFirst()
                         .map(MemberStatus::getClientAddress)
                         .orElse("");
-        if (address.isEmpty()) {
-            return CompletableFuture.failedFuture(
-                    new IllegalStateException("its address for clients is not known"));
-        }
-        try {
-            return connection(address)
-                    .call(KvMethod.STATUS, request, ANSWER_NANOS)
-                    .thenApply(StoppedNodes::withoutRole);
-        } catch (RuntimeException e) {
-            return CompletableFuture.failedFuture(e);
-        }
+        return address.isEmpty()
+                ? CompletableFuture.failedFuture(
+                        new IllegalStateException("its address for clients is not known"))
+                : connections
+                        .call(address, KvMethod.STATUS, request, TIMEOUT_NANOS)
+                        .thenApply(StoppedNodes::withoutRole);
     }
 
-    private synchronized KvConnection connection(String address) {
-        if (closed) {
-            throw new IllegalStateException("the node is stopping");
+    private synchronized void forgetIfIdle() {
+        if (!wasViewed) {
+            nodes.clear();
         }
-        KvConnection connection =
-                connections.computeIfAbsent(
-                        address,
-                        at ->
-                                KvProtocol.all()
-                                        .named(KvProtocol.DEFAULT)
-                                        .connectionTo(at, security));
-        connection.reconnect();
-        return connection;
-    }
-
-    /** Closes all connections, and forgets all answers, after some time without viewers. */
-    synchronized void closeIdle() {
-        if (System.nanoTime() - lastLook > IDLE_NANOS_MAX) {
-            forget();
-        }
-    }
-
-    private void forget() {
-        connections.values().forEach(KvConnection::close);
-        connections.clear();
-        nodes.clear();
-    }
-
-    @Override
-    public synchronized void close() {
-        closed = true;
-        forget();
+        wasViewed = false;
     }
 }

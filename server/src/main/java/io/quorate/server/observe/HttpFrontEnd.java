@@ -13,15 +13,12 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.security.GeneralSecurityException;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -94,14 +91,8 @@ final class HttpFrontEnd implements AutoCloseable {
             return HttpServer.create(address, 0);
         }
         HttpsServer secured = HttpsServer.create(address, 0);
-        try {
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(tls.get().keyManagers(), new TrustManager[0], null);
-            secured.setHttpsConfigurator(new HttpsConfigurator(context));
-            return secured;
-        } catch (GeneralSecurityException e) {
-            throw new IOException("TLS cannot be set up: " + e, e);
-        }
+        secured.setHttpsConfigurator(new HttpsConfigurator(tls.get().sslContext()));
+        return secured;
     }
 
     private static void setDefault(String property, int value) {

@@ -12,6 +12,7 @@ import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.quorate.kv.KvStatistics;
+import io.quorate.kv.health.NodeHealth;
 import io.quorate.kv.v1.FrontEndStatus;
 import io.quorate.kv.v1.LinkStatus;
 import io.quorate.kv.v1.MemberStatus;
@@ -126,7 +127,10 @@ final class Metrics implements AutoCloseable {
                 "engine.changing",
                 "1 during a change of engine.",
                 s -> s.getEngineChange().isEmpty() ? 0 : 1);
-        node("running", "1 if the node takes part.", s -> s.getHealth().equals("running") ? 1 : 0);
+        node(
+                "running",
+                "1 if the node takes part.",
+                s -> NodeHealth.of(s) == NodeHealth.RUNNING ? 1 : 0);
         node("leading", "1 if the node believes that it leads.", s -> s.getLeading() ? 1 : 0);
         node("leader", "The leader that the node believes in; 0 if none.", StatusReply::getLeader);
         node("epoch", "The newest epoch that the node has seen.", StatusReply::getEpoch);

@@ -1,38 +1,80 @@
 package io.quorate.server.observe;
 
+import io.quorate.api.ConsensusEngine;
+import io.quorate.kv.KvDatabase;
 import io.quorate.kv.KvStatistics;
 import io.quorate.kv.v1.StatusReply;
+import io.quorate.server.clock.Clocks;
+import io.quorate.server.config.NodeConfig;
+import io.quorate.server.digest.DivergenceMonitor;
+import io.quorate.server.status.NodeStatus;
+import io.quorate.server.status.OpenPorts;
+import io.quorate.server.status.Readiness;
+import jakarta.inject.Singleton;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** The data that a node shows over HTTP. Every method is quick, and can be called by any thread. */
-public interface NodeView {
+/** The data that a node shows over HTTP. Every method is quick, and any thread may call it. */
+@Singleton
+final class NodeView {
+    private final NodeConfig config;
+    private final NodeStatus status;
+    private final OpenPorts ports;
+    private final ConsensusEngine engine;
+    private final KvDatabase database;
+    private final Clocks clocks;
+    private final DivergenceMonitor divergence;
 
-    /** Its status: one consistent picture. */
-    StatusReply status();
-
-    /** At least the positions, leader, members and links of its status; taken every second. */
-    default StatusReply progress() {
-        return status();
+    NodeView(
+            NodeConfig config,
+            NodeStatus status,
+            OpenPorts ports,
+            ConsensusEngine engine,
+            KvDatabase database,
+            Clocks clocks,
+            DivergenceMonitor divergence) {
+        this.config = config;
+        this.status = status;
+        this.ports = ports;
+        this.engine = engine;
+        this.database = database;
+        this.clocks = clocks;
+        this.divergence = divergence;
     }
 
-    /** The address at which it serves clients, {@code host:port}. */
-    String clientAddress();
+    StatusReply status() {
+        return status.get().build();
+    }
 
-    /** The statistics of its store. */
-    KvStatistics statistics();
+    /** The address at which the node serves clients, {@code host:port}. */
+    String clientAddress() {
+        return ports.clientAddress();
+    }
 
-    /** How far its clock is ahead of those of most nodes; empty if too few are known. */
-    OptionalLong clockAheadMillis();
+    KvStatistics statistics() {
+        return database.statistics();
+    }
 
-    /** Its settings, by key. */
-    Map<String, String> config();
+    /** How far the node's clock is ahead of the median; empty if too few clocks are known. */
+    OptionalLong clockAheadMillis() {
+        return clocks.aheadMillis();
+    }
+
+    /** The node's settings, by key. */
+    Map<String, String> config() {
+        return config.values();
+    }
 
     /**
-     * The reason why it is not ready for clients; empty if it is ready. Completes as soon as this
-     * is known, never exceptionally, and perhaps never.
+     * The reason why the node is not ready for clients; empty if it is ready. Never completes
+     * exceptionally, and may not complete while the node is catching up.
      */
-    CompletionStage<Optional<String>> notReady();
+    CompletionStage<Optional<String>> notReady() {
+        return divergence.divergence().isEmpty()
+                ? Readiness.problem(engine)
+                : CompletableFuture.completedFuture(Optional.of("has diverged"));
+    }
 }

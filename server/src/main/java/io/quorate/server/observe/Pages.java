@@ -3,6 +3,7 @@ package io.quorate.server.observe;
 import io.quorate.api.Bytes;
 import io.quorate.api.HostPort;
 import io.quorate.kv.KvErrorCode;
+import io.quorate.kv.health.NodeHealth;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.v1.StatusReply;
@@ -13,6 +14,7 @@ import io.quorate.server.json.StatusJson;
 import io.quorate.server.log.Logging;
 import io.quorate.server.observe.HttpFrontEnd.Reply;
 import io.quorate.server.observe.HttpFrontEnd.Request;
+import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
@@ -27,6 +29,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** All pages of a node, by path. */
+@Singleton
 final class Pages implements HttpFrontEnd.Responder {
 
     private static final int READY_SECONDS_MAX = 2;
@@ -61,12 +64,12 @@ final class Pages implements HttpFrontEnd.Responder {
     private record Page(
             Optional<KvRole> reads, Optional<KvRole> changes, Function<Request, Reply> answer) {}
 
-    Pages(NodeView view, Metrics metrics, ClusterWatch cluster, RecentPast past, Gate gate) {
+    Pages(NodeView view, Metrics metrics, ClusterWatch cluster, NodeHistory history, Gate gate) {
         this.gate = gate;
         this.view = view;
         this.metrics = metrics;
         this.cluster = new ClusterPages(view, cluster);
-        this.past = past;
+        this.past = history.past();
         page("/", KvRole.READ, request -> file("index.html", "text/html"));
         page("/page.css", KvRole.READ, request -> file("page.css", "text/css"));
         for (String script : SCRIPTS) {
@@ -133,7 +136,7 @@ final class Pages implements HttpFrontEnd.Responder {
     /** A replica that has failed stays so until its process is started again. */
     private Reply live() {
         StatusReply status = view.status();
-        return status.getHealth().equals("failed")
+        return NodeHealth.of(status) == NodeHealth.FAILED
                 ? Reply.text(503, "failed: " + status.getExplanation())
                 : Reply.text(200, "alive");
     }

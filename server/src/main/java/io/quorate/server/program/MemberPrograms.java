@@ -1,45 +1,52 @@
 package io.quorate.server.program;
 
+import io.quorate.api.EngineStatus;
+import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.kv.ProgramId;
 import io.quorate.kv.program.TimeToLive;
 import io.quorate.kv.state.ProgramUse;
+import io.quorate.kv.state.VersionedStore;
+import io.quorate.server.peer.Features;
+import io.quorate.server.peer.PeerDirectory;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * The programs that the members have told of. Thread-safe.
+ * Decides which version of a program the members can run. Thread-safe.
  *
- * <p>The last word of a member counts. For a member that this node has not heard, the state's
- * record of earlier calls counts, so programs go on while a minority is down.
+ * <p>A member's last report counts. Without one, the state's record of earlier calls counts, so
+ * programs keep running while a minority is down.
  */
-final class MemberPrograms {
-
+@Singleton
+public final class MemberPrograms {
+    private final PeerDirectory peers;
     private final Supplier<Map<String, ProgramUse>> used;
-    private final Map<NodeId, ProgramList> told = new ConcurrentHashMap<>();
 
-    MemberPrograms(Supplier<Map<String, ProgramUse>> used) {
+    @Inject
+    public MemberPrograms(PeerDirectory peers, VersionedStore store) {
+        this(peers, store.programs()::used);
+    }
+
+    MemberPrograms(PeerDirectory peers, Supplier<Map<String, ProgramUse>> used) {
+        this.peers = peers;
         this.used = used;
     }
 
-    void told(NodeId member, ProgramList programs) {
-        told.put(member, programs);
-    }
-
-    /** The last word of a member no longer counts. */
-    void forget(NodeId member) {
-        told.remove(member);
+    static List<NodeId> idsOf(EngineStatus status) {
+        return status.membership().members().stream().map(Member::id).toList();
     }
 
     boolean runsOldBuild(NodeId member) {
-        return ProgramList.OLD_BUILD.equals(told.get(member));
+        return peers.features(member).equals(Optional.of(Features.NONE));
     }
 
     /** The programs that were called, without those whose jars were removed from all nodes. */
@@ -52,8 +59,8 @@ final class MemberPrograms {
                 .toList();
     }
 
-    boolean hasHeard(List<NodeId> members) {
-        return told.keySet().containsAll(members);
+    boolean haveAllReported(List<NodeId> members) {
+        return members.stream().allMatch(member -> peers.features(member).isPresent());
     }
 
     boolean allHave(ProgramId program, List<NodeId> members) {
@@ -61,9 +68,9 @@ final class MemberPrograms {
     }
 
     private boolean has(NodeId member, ProgramId program) {
-        ProgramList list = told.get(member);
-        if (list != null) {
-            return list.has(program);
+        Optional<Features> reported = peers.features(member);
+        if (reported.isPresent()) {
+            return reported.get().has(program);
         }
         return used.get().values().stream()
                 .filter(use -> use.program().equals(program) || program.equals(TimeToLive.ID))
@@ -78,8 +85,8 @@ final class MemberPrograms {
     /** The versions that any node has and that may still run, the newest first. */
     private TreeSet<ProgramId> versions(String name) {
         TreeSet<ProgramId> versions = new TreeSet<>(Comparator.comparingInt(id -> -id.version()));
-        told.values().stream()
-                .flatMap(ProgramList::callable)
+        peers.allFeatures().stream()
+                .flatMap(Features::programs)
                 .filter(id -> id.name().equals(name))
                 .forEach(versions::add);
         ProgramUse last = used.get().get(name);
@@ -90,7 +97,7 @@ final class MemberPrograms {
         return versions;
     }
 
-    /** Why there is no {@link #common} version, with the way out. */
+    /** Why there is no {@link #common} version, with advice. */
     String problem(String name, List<NodeId> members) {
         TreeSet<ProgramId> versions = versions(name);
         if (versions.isEmpty()) {
@@ -103,24 +110,24 @@ final class MemberPrograms {
         ProgramId newest = versions.first();
         return members.stream()
                 .filter(member -> !has(member, newest))
-                .map(member -> problem(member, Optional.ofNullable(told.get(member)), newest))
+                .map(member -> problem(member, peers.features(member), newest))
                 .findFirst()
                 .orElse("the members' programs have just changed; call again");
     }
 
     private Set<String> names() {
-        return told.values().stream()
-                .flatMap(ProgramList::callable)
+        return peers.allFeatures().stream()
+                .flatMap(Features::programs)
                 .map(ProgramId::name)
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** Why a member with this list cannot run a program, with the way out. */
-    String problem(NodeId member, Optional<ProgramList> list, ProgramId program) {
+    /** Why a member with this list cannot run a program, with advice. */
+    String problem(NodeId member, Optional<Features> list, ProgramId program) {
         if (list.isEmpty()) {
             return "node "
                     + member
-                    + " has not told that it has "
+                    + " has not reported that it has "
                     + program
                     + ": start it, upgrade it, or remove it from the cluster";
         }
@@ -129,15 +136,15 @@ final class MemberPrograms {
                 + " lacks "
                 + program
                 + ": "
-                + (list.get().equals(ProgramList.OLD_BUILD)
+                + (list.get().equals(Features.NONE)
                         ? "upgrade it, since its build runs no programs"
-                        : cure(program));
+                        : advice(program));
     }
 
-    /** How a node gets a program. */
-    String cure(ProgramId program) {
+    /** Advises how to give a node a program. */
+    String advice(ProgramId program) {
         String jar =
-                told.values().stream()
+                peers.allFeatures().stream()
                         .map(list -> list.jars().getOrDefault(program, ""))
                         .filter(file -> !file.isEmpty())
                         .findFirst()

@@ -1,26 +1,30 @@
 package io.quorate.server.program;
 
+import io.quorate.api.ConsensusEngine;
+import io.quorate.api.EngineStatus;
+import io.quorate.api.NodeId;
 import io.quorate.kv.KvCommand;
-import io.quorate.kv.KvDatabase;
-import io.quorate.kv.protocol.SharedTask;
+import io.quorate.kv.KvLimits;
 import io.quorate.kv.state.VersionedStore;
-import io.quorate.server.thread.DaemonThreads;
+import io.quorate.server.config.NodeConfig;
+import io.quorate.server.kv.ReplicatedDatabase;
+import io.quorate.server.lifecycle.NodeService;
+import io.quorate.server.peer.PeerDirectory;
+import io.quorate.server.thread.RecurringTask;
+import io.quorate.server.thread.Scheduler;
+import jakarta.inject.Singleton;
+import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
+import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Proposes the {@link VersionedStore#UPGRADE upgrade of the state} once every member knows it.
+ * Proposes the {@link VersionedStore#UPGRADE upgrade of the state} once every member supports it.
  * Older builds cannot read an upgraded state, so one that is hardly used is left as it is.
  */
-final class StateUpgrade implements AutoCloseable {
-
+@Singleton
+public final class StateUpgrade implements NodeService {
     private static final Logger LOG = LoggerFactory.getLogger(StateUpgrade.class);
 
     static final long POSITION_MIN = 1_000;
@@ -28,66 +32,58 @@ final class StateUpgrade implements AutoCloseable {
     /** The time between two checks while the state changes and cannot be upgraded. */
     private static final long PAUSE_MILLIS = 100;
 
+    private final KvLimits limits;
+    private final ConsensusEngine engine;
     private final VersionedStore store;
-    private final KvDatabase database;
-    private final Supplier<Optional<KvCommand.Run>> command;
-    private final ScheduledExecutorService thread =
-            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("state-upgrade"));
-    private final SharedTask check = new SharedTask(task -> false, this::later, this::check);
+    private final ReplicatedDatabase database;
+    private final PeerDirectory peers;
+    private final RecurringTask task;
 
-    /**
-     * Owns none of its parts.
-     *
-     * @param command the upgrade; empty unless this node leads and every member knows it
-     */
-    StateUpgrade(
-            VersionedStore store, KvDatabase database, Supplier<Optional<KvCommand.Run>> command) {
+    public StateUpgrade(
+            NodeConfig config,
+            ConsensusEngine engine,
+            VersionedStore store,
+            ReplicatedDatabase database,
+            PeerDirectory peers,
+            Scheduler scheduler) {
+        this.limits = config.kvLimits();
+        this.engine = engine;
         this.store = store;
         this.database = database;
-        this.command = command;
+        this.peers = peers;
+        this.task = new RecurringTask(scheduler, PAUSE_MILLIS, this::proposeIfPossible);
     }
 
-    void start() {
-        database.addChangeListener(
+    @Override
+    public void start() {
+        store.addListener(
                 () -> {
                     if (!store.isUpgraded() && store.appliedPosition() >= POSITION_MIN) {
-                        check.request();
+                        task.runWithin(PAUSE_MILLIS);
                     }
                 });
     }
 
-    boolean isDone() {
-        return store.isUpgraded();
-    }
-
-    private void later(Runnable task) {
-        try {
-            thread.schedule(task, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
-        } catch (RejectedExecutionException e) {
-            LOG.debug("the node ends", e);
-        }
-    }
-
-    private void check() {
+    private CompletionStage<Long> proposeIfPossible() {
+        EngineStatus status = engine.status();
+        List<NodeId> members = MemberPrograms.idsOf(status);
         // The upgrade deletes all outdated versions at once, so it waits until there are none.
-        Optional<KvCommand.Run> run =
-                store.isUpgraded() || store.outdated() > 0 ? Optional.empty() : command.get();
-        try {
-            if (run.isPresent()) {
-                long version =
-                        database.execute(run.get(), Optional.empty()).toCompletableFuture().join();
-                LOG.info(
-                        "the state has format {} from version {} on; older builds cannot read it",
-                        VersionedStore.UPGRADE.version(),
-                        version);
-            }
-        } catch (CompletionException e) {
-            LOG.debug("the state is upgraded after a later write", e);
+        if (store.isUpgraded()
+                || store.outdated() > 0
+                || !status.leading()
+                || !peers.allSupport(VersionedStore.UPGRADE, members)) {
+            return RecurringTask.againAfter(RecurringTask.IDLE);
         }
-    }
-
-    @Override
-    public void close() {
-        thread.shutdownNow();
+        return database.execute(
+                        new KvCommand.Run(VersionedStore.UPGRADE, List.of(), limits, members),
+                        Optional.empty())
+                .thenApply(
+                        version -> {
+                            LOG.info(
+                                    "the state has format {} from version {} on; older builds cannot read it",
+                                    VersionedStore.UPGRADE.version(),
+                                    version);
+                            return RecurringTask.IDLE;
+                        });
     }
 }

@@ -1,4 +1,4 @@
-/** Which members have which programs, and the ticks that delete expired keys. */
+/** Which members can run which programs, the expiry of keys, and the upgrade of the state. */
 @NullMarked
 package io.quorate.server.program;
 

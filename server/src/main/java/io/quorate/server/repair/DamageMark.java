@@ -2,6 +2,7 @@ package io.quorate.server.repair;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
+import io.quorate.api.support.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +28,7 @@ final class DamageMark {
     void set(ConsensusError error) {
         if (error instanceof ConsensusError.Corrupt damage) {
             try {
-                Files.writeString(mark, damage.file());
+                DurableFiles.write(mark, damage.file());
             } catch (IOException e) {
                 LOG.warn("{} cannot be written", mark, e);
             }

@@ -1,14 +1,14 @@
 package io.quorate.server.repair;
 
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
+import io.quorate.api.support.DurableFiles;
 import io.quorate.server.config.NodeConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.util.Comparator;
-import java.util.stream.Stream;
 
 /** The folder of a damaged store. It is kept until the node has started with a new store. */
 final class DamagedStore {
@@ -28,7 +28,7 @@ final class DamagedStore {
                 throw new IOException("it is a link, and a new store would be on another disk");
             }
             delete();
-            Files.move(store, aside, StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.move(store, aside);
         } catch (IOException e) {
             throw new ConsensusException(
                     new ConsensusError.Corrupt(
@@ -46,11 +46,7 @@ final class DamagedStore {
         if (!Files.exists(aside)) {
             return false;
         }
-        try (Stream<Path> files = Files.walk(aside)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
+        MoreFiles.deleteRecursively(aside, RecursiveDeleteOption.ALLOW_INSECURE);
         return true;
     }
 }

@@ -1,21 +1,16 @@
 package io.quorate.server.repair;
 
-import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.Providers;
+import io.quorate.api.ReservedGroups;
 import io.quorate.api.Settings;
 import io.quorate.api.StorageContext;
 import io.quorate.api.StorageProvider;
-import io.quorate.api.Transport;
-import io.quorate.kv.KvCommand;
-import io.quorate.kv.KvDatabase;
 import io.quorate.kv.KvStore;
-import io.quorate.kv.v1.StatusReply;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.runtime.repair.RepairableGroup;
-import io.quorate.runtime.repair.Upkeep;
 import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.Part;
@@ -23,8 +18,6 @@ import io.quorate.server.digest.Rebuild;
 import io.quorate.server.observe.RepairProbes;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -40,9 +33,6 @@ public final class NodeRepair {
     /** The store, the log and the snapshot may each take one, and again after further damage. */
     private static final int ATTEMPTS_MAX = 8;
 
-    /** No session has this number, and nodes of every version know the command. */
-    private static final KvCommand.Action BLANK = new KvCommand.EndSession(0);
-
     /** Opens the parts of the node that a repair needs. */
     public interface Parts extends RepairableGroup.Connector {
 
@@ -57,19 +47,17 @@ public final class NodeRepair {
     }
 
     private final NodeConfig config;
-    private final int group;
+
     private final Parts parts;
     private final RepairReport report;
     private final DamagedStore damagedStore;
     private final DamageMark mark;
     private final RepairProbes probes;
     private @Nullable RepairableGroup files;
-    private volatile @Nullable Upkeep upkeep;
-    private volatile @Nullable ConsensusEngine watched;
 
-    public NodeRepair(NodeConfig config, int group, Parts parts) {
+    public NodeRepair(NodeConfig config, Parts parts) {
         this.config = config;
-        this.group = group;
+
         this.parts = parts;
         this.report = new RepairReport(config.self());
         this.damagedStore = new DamagedStore(config.dataDirectory());
@@ -196,12 +184,12 @@ public final class NodeRepair {
         }
     }
 
-    private RepairableGroup files() {
+    RepairableGroup files() {
         if (files == null) {
             files =
                     new RepairableGroup(
                             parts.storageContext(),
-                            group,
+                            ReservedGroups.SERVER_STATE,
                             Engines.onClassPath(config::engineSettings));
         }
         return files;
@@ -214,41 +202,20 @@ public final class NodeRepair {
                 : StoredGroup.open(
                         Providers.storages().named(config.storage())::open,
                         parts.storageContext(),
-                        group);
+                        ReservedGroups.SERVER_STATE);
     }
 
-    /** Frees the HTTP address for the node's pages, and tells {@code listener} of each repair. */
-    public void handOverTo(Consumer<String> listener) {
-        probes.stop();
-        report.tell(listener);
+    /** Answers at the node's HTTP address during a repair. */
+    public RepairProbes probes() {
+        return probes;
     }
 
-    /**
-     * Begins to scrub and to help peers, once the engine has started.
-     *
-     * @param withdraw cuts the node off from its clients and peers
-     * @param stop stops the node
-     */
-    public void watch(
-            ConsensusEngine engine,
-            Transport transport,
-            KvStore store,
-            KvDatabase database,
-            Runnable withdraw,
-            Consumer<ConsensusError> stop) {
-        if (!isOn(config)) {
-            return;
-        }
-        finishRepair();
-        watched = engine;
-        upkeep =
-                files().startUpkeep(
-                                engine,
-                                transport,
-                                new Running(store, database, report, mark, withdraw, stop));
+    RepairReport report() {
+        return report;
     }
 
-    private void finishRepair() {
+    /** Cleans up after the repair of a node that has started, and reports the repair. */
+    void finish() {
         try {
             if (damagedStore.delete()) {
                 report.repaired(
@@ -263,60 +230,6 @@ public final class NodeRepair {
                                                     + " was damaged or missing, and all files in use are intact again"));
         } catch (IOException e) {
             LOG.warn("node {} cannot clean up after its repair", config.self(), e);
-        }
-    }
-
-    private record Running(
-            KvStore store,
-            KvDatabase database,
-            RepairReport report,
-            DamageMark mark,
-            Runnable onWithdraw,
-            Consumer<ConsensusError> onStop)
-            implements Upkeep.Owner {
-
-        @Override
-        public long scrubState() {
-            return store.scrub();
-        }
-
-        @Override
-        public void proposeBlank() {
-            database.execute(BLANK, Optional.empty());
-        }
-
-        @Override
-        public void withdraw(ConsensusError why) {
-            onWithdraw.run();
-            mark.set(why);
-        }
-
-        @Override
-        public void repaired(String what) {
-            report.repaired(what);
-        }
-
-        @Override
-        public void stop(ConsensusError why) {
-            mark.set(why);
-            onStop.accept(why);
-        }
-    }
-
-    /** Adds the repairs and the work of the scrub to a status. */
-    public void addTo(StatusReply.Builder status) {
-        Upkeep running = upkeep;
-        status.putCounters("scrubbed_bytes", running == null ? 0 : running.scrubbedBytes());
-        report.addTo(status);
-    }
-
-    /** Ends what {@link #watch} has begun, before the parts of the node close. */
-    public void stopWatching() {
-        Upkeep running = upkeep;
-        upkeep = null;
-        if (running != null) {
-            running.close();
-            Objects.requireNonNull(watched).status().failure().ifPresent(mark::set);
         }
     }
 }

@@ -2,6 +2,7 @@ package io.quorate.server.repair;
 
 import io.quorate.api.NodeId;
 import io.quorate.kv.v1.StatusReply;
+import io.quorate.server.status.StatusPart;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -51,7 +52,7 @@ final class RepairReport {
     synchronized void addTo(StatusReply.Builder status) {
         status.putCounters("repairs", repairs);
         if (repairs > 0) {
-            status.setExplanation(status.getExplanation() + "; last repair: " + last);
+            StatusPart.explain(status, "last repair: " + last);
         }
     }
 }

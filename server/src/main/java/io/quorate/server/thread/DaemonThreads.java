@@ -1,18 +1,34 @@
 package io.quorate.server.thread;
 
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import com.google.common.util.concurrent.Uninterruptibles;
+import java.time.Duration;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadFactory;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Creates threads that do not prevent the end of the process. */
+/** Creates threads that do not keep the process alive. */
 public final class DaemonThreads {
+    private static final Logger LOG = LoggerFactory.getLogger(DaemonThreads.class);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
     private DaemonThreads() {}
 
-    /** All threads of one job have its name. */
+    /** A factory whose threads all have this name. */
     public static ThreadFactory named(String name) {
-        return task -> {
-            Thread thread = new Thread(task, name);
-            thread.setDaemon(true);
-            return thread;
-        };
+        return new ThreadFactoryBuilder()
+                .setDaemon(true)
+                .setNameFormat(name.replace("%", "%%"))
+                .build();
+    }
+
+    /** Waits for the tasks of a pool that was shut down, and interrupts them after a timeout. */
+    public static void awaitTermination(ExecutorService pool) {
+        if (!Uninterruptibles.awaitTerminationUninterruptibly(pool, STOP_TIMEOUT)) {
+            LOG.warn(
+                    "a task is still running {} s after the node's stop", STOP_TIMEOUT.toSeconds());
+            pool.shutdownNow();
+        }
     }
 }

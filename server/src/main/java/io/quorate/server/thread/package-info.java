@@ -1,4 +1,4 @@
-/** The threads of a node. */
+/** The threads of a node, and the timers on which its protocols run. */
 @NullMarked
 package io.quorate.server.thread;
 

@@ -5,6 +5,7 @@ import io.quorate.api.EngineContext;
 import io.quorate.api.EngineLimits;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
+import io.quorate.api.ReservedGroups;
 import io.quorate.api.Settings;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StorageContext;
@@ -12,6 +13,7 @@ import io.quorate.api.StorageProvider;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.runtime.generation.SwitchableEngine;
+import io.quorate.server.peer.NoTransport;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -21,9 +23,6 @@ import java.util.function.Function;
  * engine reaches no other node, and its files do not change.
  */
 public final class EngineTrial {
-
-    /** The only group of a key-value server. */
-    private static final int GROUP = 0;
 
     private EngineTrial() {}
 
@@ -42,16 +41,18 @@ public final class EngineTrial {
             Function<String, Map<String, String>> settings,
             StateMachine state) {
         Engines engines = Engines.onClassPath(settings);
-        try (StoredGroup stored = StoredGroup.open(storages::openForTrial, place, GROUP);
+        try (StoredGroup stored =
+                        StoredGroup.open(
+                                storages::openForTrial, place, ReservedGroups.SERVER_STATE);
                 ConsensusEngine engine =
                         SwitchableEngine.create(
                                 new EngineContext(
                                         place.cluster(),
-                                        GROUP,
+                                        ReservedGroups.SERVER_STATE,
                                         0,
                                         place.node(),
                                         Membership.initial(members),
-                                        new SilentTransport(),
+                                        new NoTransport(),
                                         stored.storage(),
                                         state,
                                         EngineLimits.DEFAULT,

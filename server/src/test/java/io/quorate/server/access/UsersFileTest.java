@@ -46,13 +46,12 @@ class UsersFileTest {
     @Test
     void changesOfTheFileAreTakenOver() throws IOException {
         write(alice);
-        try (UsersFile users = UsersFile.open(file())) {
-            assertThat(knows(users, alice)).isTrue();
-            write(bob);
-            users.look();
-            assertThat(knows(users, alice)).isFalse();
-            assertThat(knows(users, bob)).isTrue();
-        }
+        UsersFile users = UsersFile.open(file());
+        assertThat(knows(users, alice)).isTrue();
+        write(bob);
+        users.look();
+        assertThat(knows(users, alice)).isFalse();
+        assertThat(knows(users, bob)).isTrue();
     }
 
     @Test
@@ -61,31 +60,29 @@ class UsersFileTest {
         String text = "\uFEFF" + Files.readString(file()).replace("\n", "\r\n\r\n");
         for (Charset encoding : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
             Files.write(file(), text.getBytes(encoding));
-            try (UsersFile users = UsersFile.open(file())) {
-                assertThat(knows(users, alice)).isTrue();
-            }
+            UsersFile users = UsersFile.open(file());
+            assertThat(knows(users, alice)).isTrue();
         }
     }
 
     @Test
     void fileThatBecomesWrongChangesNothing() throws IOException {
         write(alice);
-        try (UsersFile users = UsersFile.open(file())) {
-            Files.writeString(file(), "alice chief\n");
+        UsersFile users = UsersFile.open(file());
+        Files.writeString(file(), "alice chief\n");
+        users.look();
+        assertThat(knows(users, alice)).isTrue();
+        for (String cutShort : List.of("", "\n")) {
+            Files.writeString(file(), cutShort);
             users.look();
             assertThat(knows(users, alice)).isTrue();
-            for (String cutShort : List.of("", "\n")) {
-                Files.writeString(file(), cutShort);
-                users.look();
-                assertThat(knows(users, alice)).isTrue();
-            }
-            Files.delete(file());
-            users.look();
-            assertThat(knows(users, alice)).isTrue();
-            write(bob);
-            users.look();
-            assertThat(knows(users, alice)).isFalse();
         }
+        Files.delete(file());
+        users.look();
+        assertThat(knows(users, alice)).isTrue();
+        write(bob);
+        users.look();
+        assertThat(knows(users, alice)).isFalse();
     }
 
     @Test

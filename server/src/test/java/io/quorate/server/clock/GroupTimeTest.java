@@ -63,11 +63,11 @@ class GroupTimeTest {
         for (TestNode from : nodes) {
             for (TestNode to : nodes) {
                 if (from != to) {
-                    to.readings.told(from.id, from.wallMillis());
+                    to.readings.record(from.id, from.wallMillis());
                 }
             }
         }
-        nodes.forEach(node -> node.time.look());
+        nodes.forEach(node -> node.time.sample());
     }
 
     private void pass(long millis) {
@@ -111,14 +111,14 @@ class GroupTimeTest {
     void groupThatIsAheadGoesOnAsFastAsRealTime() {
         cluster(0, 0, 0);
         groupTime = real() + HOUR;
-        nodes.forEach(node -> node.time.look());
+        nodes.forEach(node -> node.time.sample());
         for (int i = 0; i < 30; i++) {
             pass(60_000);
             assertThat(nodes.get(i % 3).lead()).isEqualTo(real() + HOUR);
         }
         nodes.get(1).restart();
         pass(60_000);
-        nodes.get(1).time.look();
+        nodes.get(1).time.sample();
         assertThat(nodes.get(1).lead()).isBetween(real() + HOUR - 60_000, real() + HOUR);
         assertThat(nodes.get(2).lead()).isEqualTo(real() + HOUR);
     }

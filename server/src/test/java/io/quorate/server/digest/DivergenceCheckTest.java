@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +22,7 @@ class DivergenceCheckTest {
 
     private final TreeMap<Long, Bytes> own = new TreeMap<>();
     private final Map<Integer, Map<Long, Bytes>> peers = new HashMap<>();
-    private final List<ConsensusError.Diverged> found = new ArrayList<>();
+
     private final List<Integer> asked = new ArrayList<>();
 
     private DivergenceCheck check(int voters) {
@@ -34,11 +35,11 @@ class DivergenceCheckTest {
                 NodeId.of(1),
                 () -> membership,
                 () -> own,
-                member -> {
-                    asked.add(member.id().value());
-                    return peers.getOrDefault(member.id().value(), Map.of());
-                },
-                found::add);
+                (peer, position) -> {
+                    asked.add(peer.value());
+                    return Optional.ofNullable(
+                            peers.getOrDefault(peer.value(), Map.of()).get(position));
+                });
     }
 
     @Test
@@ -47,8 +48,7 @@ class DivergenceCheckTest {
         peers.put(2, Map.of(10L, GOOD));
         peers.put(3, Map.of(10L, BAD));
 
-        assertThat(check(3).run()).isFalse();
-        assertThat(found).isEmpty();
+        assertThat(check(3).run()).isEmpty();
     }
 
     @Test
@@ -57,8 +57,7 @@ class DivergenceCheckTest {
         peers.put(2, Map.of(10L, GOOD));
         peers.put(3, Map.of(10L, GOOD));
 
-        assertThat(check(3).run()).isTrue();
-        assertThat(found).containsExactly(new ConsensusError.Diverged(10, BAD, GOOD));
+        assertThat(check(3).run()).contains(new ConsensusError.Diverged(10, BAD, GOOD));
     }
 
     /** The peer that differs may be the one with the wrong state. */
@@ -67,10 +66,9 @@ class DivergenceCheckTest {
         own.put(10L, GOOD);
         peers.put(2, Map.of(10L, BAD));
 
-        assertThat(check(3).run()).isFalse();
+        assertThat(check(3).run()).isEmpty();
         peers.put(3, Map.of(10L, GOOD));
-        assertThat(check(3).run()).isFalse();
-        assertThat(found).isEmpty();
+        assertThat(check(3).run()).isEmpty();
     }
 
     @Test
@@ -79,24 +77,23 @@ class DivergenceCheckTest {
         peers.put(2, Map.of(10L, BAD));
         DivergenceCheck check = check(2);
 
-        assertThat(check.run()).isFalse();
-        assertThat(check.run()).isFalse();
+        assertThat(check.run()).isEmpty();
+        assertThat(check.run()).isEmpty();
         assertThat(asked).as("it is settled as far as it can be").containsExactly(2);
-        assertThat(found).isEmpty();
     }
 
     @Test
     void positionIsAskedForUntilAMajorityHasReachedIt() {
         own.put(10L, BAD);
         DivergenceCheck check = check(3);
-        assertThat(check.run()).isFalse();
+        assertThat(check.run()).isEmpty();
         peers.put(2, Map.of(10L, GOOD));
-        assertThat(check.run()).isFalse();
+        assertThat(check.run()).isEmpty();
         peers.put(3, Map.of(20L, GOOD));
-        assertThat(check.run()).isFalse();
+        assertThat(check.run()).isEmpty();
         peers.put(3, Map.of(10L, GOOD, 20L, GOOD));
 
-        assertThat(check.run()).isTrue();
+        assertThat(check.run()).isPresent();
     }
 
     @Test

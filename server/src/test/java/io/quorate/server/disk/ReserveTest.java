@@ -67,19 +67,19 @@ class ReserveTest {
 
     private static Room settle(Reserve reserve) throws IOException {
         for (int i = 0; i < 100; i++) {
-            reserve.look();
+            reserve.check();
         }
-        return reserve.look();
+        return reserve.check();
     }
 
     @Test
     void nodeThatStopsWhileItsReserveGrowsKeepsIt() throws IOException {
         FakeVolume roomy = new FakeVolume(10_000 * MIB);
         Reserve growing = new Reserve(roomy, SEGMENT);
-        growing.look();
+        growing.check();
         Thread.currentThread().interrupt();
         try {
-            growing.look();
+            growing.check();
         } finally {
             Thread.interrupted();
         }
@@ -92,7 +92,7 @@ class ReserveTest {
         Reserve reserve = new Reserve(disk, SEGMENT);
         assertThat(reserve.open().full()).isFalse();
         assertThat(disk.kept).isZero();
-        reserve.look();
+        reserve.check();
         assertThat(disk.kept).isPositive();
     }
 
@@ -112,10 +112,10 @@ class ReserveTest {
         Reserve reserve = new Reserve(disk, SEGMENT);
         settle(reserve);
         disk.others = disk.size - 2_000 * MIB;
-        assertThat(reserve.look().low()).isTrue();
-        assertThat(reserve.look().full()).isFalse();
+        assertThat(reserve.check().low()).isTrue();
+        assertThat(reserve.check().full()).isFalse();
         disk.others = disk.size - 255 * MIB;
-        assertThat(reserve.look().full()).isTrue();
+        assertThat(reserve.check().full()).isTrue();
         assertThat(disk.kept).isEqualTo(128 * MIB);
     }
 
@@ -125,11 +125,11 @@ class ReserveTest {
         Reserve reserve = new Reserve(disk, SEGMENT);
         settle(reserve);
         disk.others = disk.size - disk.kept;
-        assertThat(reserve.look().full()).isTrue();
+        assertThat(reserve.check().full()).isTrue();
         assertThat(disk.usableBytes()).isEqualTo(128 * MIB);
         assertThat(settle(reserve).full()).isTrue();
         disk.others = 0;
-        assertThat(reserve.look().full()).isFalse();
+        assertThat(reserve.check().full()).isFalse();
         settle(reserve);
         assertThat(disk.kept).isEqualTo(128 * MIB);
     }
@@ -170,7 +170,7 @@ class ReserveTest {
                 Reserve reserve = new Reserve(disk, segment * MIB);
                 settle(reserve);
                 for (disk.others = 0; disk.others < disk.size; disk.others += 10 * MIB) {
-                    boolean full = reserve.look().full();
+                    boolean full = reserve.check().full();
                     assertThat(full || disk.usableBytes() >= segment * MIB)
                             .as("%d of %d MiB, segments of %d", disk.others / MIB, size, segment)
                             .isTrue();
@@ -189,6 +189,6 @@ class ReserveTest {
         assertThat(disk.kept).isZero();
         assertThat(disk.failures).isOne();
         disk.others = disk.size;
-        assertThat(reserve.look().full()).isTrue();
+        assertThat(reserve.check().full()).isTrue();
     }
 }

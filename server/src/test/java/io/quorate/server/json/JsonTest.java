@@ -29,7 +29,12 @@ class JsonTest {
                                 .put("list", List.of("x", new Json().put("y", 1)))
                                 .toString())
                 .isEqualTo(
-                        "{\"text\":\"a\\\"\\\\\\u000a\",\"number\":1099511627776,\"truth\":true,"
+                        "{\"text\":\"a\\\"\\\\\\n\",\"number\":1099511627776,\"truth\":true,"
                                 + "\"nothing\":null,\"list\":[\"x\",{\"y\":1}]}");
+    }
+
+    @Test
+    void numbersThatJsonLacksAreNull() {
+        assertThat(new Json().put("rate", Double.NaN).toString()).isEqualTo("{\"rate\":null}");
     }
 }

@@ -6,6 +6,7 @@ import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineListener;
 import io.quorate.api.EngineStatus;
+import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeId;
@@ -14,6 +15,7 @@ import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -23,6 +25,7 @@ public class FakeEngine implements ConsensusEngine {
 
     final List<Bytes> proposed = new ArrayList<>();
     ProposalResult proposalResult = new ProposalResult.Refused(new ConsensusError.Closed());
+    Optional<NodeId> leader = Optional.empty();
     ReadResult readResult = ReadResult.Ready.at(0);
 
     @Override
@@ -66,7 +69,23 @@ public class FakeEngine implements ConsensusEngine {
 
     @Override
     public EngineStatus status() {
-        throw new UnsupportedOperationException("not asked of this fake");
+        return new EngineStatus(
+                NodeId.of(1),
+                name(),
+                EngineStatus.Health.RUNNING,
+                "fake",
+                false,
+                leader,
+                0,
+                0,
+                0,
+                0,
+                Membership.initial(
+                        List.of(
+                                Member.voter(NodeId.of(1), "n1"),
+                                Member.voter(NodeId.of(2), "n2"))),
+                List.of(),
+                Optional.empty());
     }
 
     @Override

@@ -7,10 +7,10 @@ import io.quorate.kv.KvLimits;
 import io.quorate.kv.state.KeptWindow;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.server.node.TestNodes;
+import io.quorate.server.thread.ThreadScheduler;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -23,12 +23,14 @@ class HistoryReleaseTest {
 
     private final VersionedStore store =
             new VersionedStore(new FakeKvStore(), new KeptWindow(1 << 20, 1 << 20));
-    private final StandaloneDatabase database =
-            new StandaloneDatabase(store, KvLimits.DEFAULT, Runnable::run, Runnable::run, () -> 9);
+    private final StandaloneStore standalone = StandaloneStore.of(store, KvLimits.DEFAULT);
+    private final ReplicatedDatabase database = standalone.database();
+    private final ThreadScheduler scheduler = new ThreadScheduler();
 
     @AfterEach
     void close() {
-        database.close();
+        scheduler.stop();
+        standalone.close();
     }
 
     /** Overwrites a few keys many times. */
@@ -57,7 +59,8 @@ class HistoryReleaseTest {
     void versionsThatNobodyMayReadAreDeletedWithoutFurtherWrites() {
         leaveManyOutdated();
 
-        new HistoryRelease(database, store::outdated, () -> true).run();
+        new HistoryRelease(store, database, () -> true, scheduler).start();
+        TestNodes.await(() -> store.outdated() == 0);
 
         assertThat(store.outdated()).isZero();
         assertThat(store.stats().historyVersions()).isLessThan(20);
@@ -66,30 +69,18 @@ class HistoryReleaseTest {
 
     @Test
     void changesAfterAQuietTimeStartAnotherCheck() {
-        AtomicInteger looks = new AtomicInteger();
-        IntSupplier outdated =
-                () -> {
-                    int left = store.outdated();
-                    looks.incrementAndGet();
-                    return left;
-                };
-        try (HistoryRelease release = new HistoryRelease(database, outdated, () -> false)) {
-            release.start();
-            TestNodes.await(() -> looks.get() >= 2);
-            write(1, 1);
-            TestNodes.await(() -> looks.get() > 2);
-        }
+        AtomicInteger checks = new AtomicInteger();
+        new HistoryRelease(store, database, () -> checks.incrementAndGet() < 0, scheduler).start();
+        leaveManyOutdated();
+        TestNodes.await(() -> checks.get() > 0);
     }
 
     @Test
     void aNewLeaderDeletesWhatWasLeftWithoutFurtherWrites() {
         leaveManyOutdated();
         AtomicInteger asked = new AtomicInteger();
-        try (HistoryRelease release =
-                new HistoryRelease(database, store::outdated, () -> asked.incrementAndGet() > 1)) {
-            release.start();
-            TestNodes.await(() -> store.outdated() == 0);
-        }
+        new HistoryRelease(store, database, () -> asked.incrementAndGet() > 1, scheduler).start();
+        TestNodes.await(() -> store.outdated() == 0);
     }
 
     @Test
@@ -97,7 +88,10 @@ class HistoryReleaseTest {
         leaveManyOutdated();
         long position = store.appliedPosition();
 
-        new HistoryRelease(database, store::outdated, () -> false).run();
+        new HistoryRelease(store, database, () -> false, scheduler)
+                .release()
+                .toCompletableFuture()
+                .join();
 
         assertThat(store.appliedPosition()).isEqualTo(position);
     }

@@ -59,13 +59,10 @@ class RangeStreamTest {
     }
 
     private final FakeKvStore store = new FakeKvStore();
-    private final StandaloneDatabase database =
-            new StandaloneDatabase(
-                    new VersionedStore(store, new KeptWindow(100, 1 << 20)),
-                    KvLimits.DEFAULT,
-                    Runnable::run,
-                    Runnable::run,
-                    () -> 1);
+    private final StandaloneStore standalone =
+            StandaloneStore.of(
+                    new VersionedStore(store, new KeptWindow(100, 1 << 20)), KvLimits.DEFAULT);
+    private final ReplicatedDatabase database = standalone.database();
     private final Room sink = new Room();
     private final AtomicLong clock = new AtomicLong();
 
@@ -82,7 +79,7 @@ class RangeStreamTest {
 
     @AfterEach
     void close() {
-        database.close();
+        standalone.close();
     }
 
     private RangeStream stream() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
+import io.quorate.api.NodeId;
 import io.quorate.api.ProposalResult;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
@@ -155,5 +156,17 @@ class ReplicatedDatabaseTest {
         } catch (CompletionException e) {
             return e.getCause();
         }
+    }
+
+    @Test
+    void followerNamesTheLeaderWithoutProposing() {
+        engine.leader = Optional.of(NodeId.of(2));
+        assertThat(
+                        database.write(PUT)
+                                .toCompletableFuture()
+                                .handle((version, failure) -> failure)
+                                .join())
+                .hasMessageContaining("node 2");
+        assertThat(engine.proposed).isEmpty();
     }
 }

@@ -71,6 +71,33 @@ class HttpTest {
         }
     }
 
+    @Test
+    void forwardedWriteIsCountedOnceAndNeverAsRefused() throws Exception {
+        try (TestNodes nodes = TestNodes.replicated(directory, 3, "http.listen=localhost:0")) {
+            int follower = nodes.follower();
+            try (KvClient client =
+                    KvClient.create(
+                            KvClientConfig.of(List.of(nodes.address(follower, "thrift")))
+                                    .over("thrift"))) {
+                for (int i = 0; i < 20; i++) {
+                    client.now().put("default", Bytes.utf8("k"), Bytes.utf8("v"));
+                }
+            }
+
+            assertThat(writes(nodes.node(follower), "refused")).isZero();
+            assertThat(writes(nodes.node(follower), "ok")).isZero();
+            assertThat(writes(nodes.node(follower), "forwarded"))
+                    .isEqualTo(writes(nodes.node(nodes.leader()), "ok"))
+                    .isGreaterThanOrEqualTo(20);
+        }
+    }
+
+    private long writes(Node node, String outcome) throws Exception {
+        return metric(
+                get(node, "/metrics"),
+                "quorate_kv_calls_seconds_count{call=\"write\",outcome=\"" + outcome + "\"}");
+    }
+
     private static StatusReply askedByClient(String address) {
         try (KvClient one = KvClient.create(KvClientConfig.of(List.of(address)).onlyAt(address))) {
             return one.status(false).join();

@@ -215,6 +215,7 @@ public final class TestNodes implements AutoCloseable {
 
     private static boolean isOfTheJdk(Thread thread) {
         return thread.getName().startsWith("ForkJoinPool.commonPool")
+                || thread.getName().equals("CompletableFutureDelayScheduler")
                 || thread.getThreadGroup() == null
                 || thread.getThreadGroup().getName().equals("system")
                 || thread.getThreadGroup().getName().equals("InnocuousThreadGroup");

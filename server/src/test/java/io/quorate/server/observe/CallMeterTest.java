@@ -3,26 +3,45 @@ package io.quorate.server.observe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.quorate.api.ConsensusError;
-import io.quorate.api.Member;
-import io.quorate.api.NodeId;
-import java.util.Optional;
+import io.quorate.kv.KvErrorCode;
+import io.quorate.kv.protocol.KvFailure;
+import io.quorate.kv.v1.ErrorDetail;
+import java.util.List;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
 
 class CallMeterTest {
+    private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
+    private final CallMeter meter = new CallMeter(registry, "write");
 
     @Test
     void callThatTheLeaderAnswersIsNoFailureHere() {
-        CallMeter meter = new CallMeter(new SimpleMeterRegistry(), "write");
-        Member leader = Member.voter(NodeId.of(2), "n2");
-        meter.ended(0, notLeader(Optional.of(leader)));
+        meter.record(0, notLeader(2), false);
+        meter.record(0, null, true);
         assertThat(meter.interval().failed()).isZero();
-        meter.ended(0, notLeader(Optional.empty()));
+        assertThat(List.of(count("redirected"), count("forwarded"), count("ok")))
+                .containsExactly(1L, 1L, 0L);
+
+        meter.record(0, notLeader(0), false);
         assertThat(meter.interval().failed()).isEqualTo(1);
     }
 
-    private static Throwable notLeader(Optional<Member> leader) {
-        return new CompletionException(new ConsensusError.NotLeader(leader).asException());
+    @Test
+    void callThatCouldNotBeForwardedIsRefused() {
+        meter.record(0, notLeader(2), true);
+        assertThat(count("refused")).isEqualTo(1);
+    }
+
+    private long count(String outcome) {
+        return registry.get("quorate.kv.calls").tag("outcome", outcome).timer().count();
+    }
+
+    private static Throwable notLeader(int leader) {
+        return new CompletionException(
+                KvFailure.answer(
+                        ErrorDetail.newBuilder()
+                                .setCode(KvErrorCode.NOT_LEADER)
+                                .setLeader(leader)
+                                .build()));
     }
 }

@@ -2,25 +2,20 @@ package io.quorate.server.program;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.api.Bytes;
-import io.quorate.api.Channel;
-import io.quorate.api.ClusterId;
-import io.quorate.api.Envelope;
 import io.quorate.api.NodeId;
-import io.quorate.api.PeerLink;
 import io.quorate.kv.ProgramId;
 import io.quorate.kv.program.TimeToLive;
 import io.quorate.kv.state.ProgramUse;
-import java.util.ArrayList;
+import io.quorate.server.peer.PeerDirectory;
+import io.quorate.server.peer.TestPeers;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class MemberProgramsTest {
 
@@ -31,26 +26,22 @@ class MemberProgramsTest {
     private static final ProgramId SECOND = new ProgramId("p", 2);
 
     private final Map<String, ProgramUse> used = new HashMap<>();
-    private final MemberPrograms members = new MemberPrograms(() -> used);
-    private final List<Bytes> sent = new ArrayList<>();
-    private final ProgramExchange exchange =
-            new ProgramExchange((to, kind, payload) -> sent.add(payload), list(FIRST), members);
+    private TestPeers peers;
+    private PeerDirectory directory;
+    private MemberPrograms members;
 
     @BeforeEach
-    void tellOwnPrograms() {
-        members.told(SELF, list(FIRST, SECOND));
-    }
-
-    private static ProgramList list(ProgramId... programs) {
-        return new ProgramList(
-                Stream.of(programs).collect(Collectors.toMap(id -> id, id -> "p.jar")));
+    void start(@TempDir Path folder) throws IOException {
+        peers = new TestPeers(folder);
+        directory = peers.start(1, 0, FIRST, SECOND).directory();
+        members = new MemberPrograms(directory, () -> used);
     }
 
     @Test
     void theNewestVersionOfAllMembersRunsAndNeverAnOlderOneThanBefore() {
-        members.told(PEER, list(FIRST, SECOND));
+        directory.introduce(PEER, TestPeers.features(FIRST, SECOND));
         assertThat(members.common("p", BOTH)).contains(SECOND);
-        members.told(PEER, list(FIRST));
+        directory.introduce(PEER, TestPeers.features(FIRST));
         assertThat(members.common("p", BOTH)).contains(FIRST);
 
         used.put("p", new ProgramUse(SECOND, BOTH));
@@ -66,7 +57,7 @@ class MemberProgramsTest {
         used.put("p", new ProgramUse(FIRST, List.of(SELF)));
         assertThat(members.common("p", BOTH)).isEmpty();
         assertThat(members.allHave(TimeToLive.ID, List.of(PEER))).isFalse();
-        assertThat(members.problem("p", BOTH)).startsWith("node 2 has not told");
+        assertThat(members.problem("p", BOTH)).startsWith("node 2 has not reported");
 
         used.put("p", new ProgramUse(FIRST, BOTH));
 
@@ -76,42 +67,21 @@ class MemberProgramsTest {
 
     @Test
     void aMemberThatComesBackWithAnOldBuildLosesItsProgramsAndAPausedOneDoesNot() {
-        ask(1, 0);
-        exchange.onEnvelope(
-                Channel.MESSAGES,
-                new Envelope(new ClusterId("c"), 8, 0, PEER, SELF, 1, sent.get(0)));
-        IntStream.range(0, 20).forEach(round -> ask(1, round));
-        assertThat(sent).hasSize(1);
+        peers.start(2, 0, FIRST);
+        peers.advance(1_000);
 
         assertThat(members.common("p", BOTH)).contains(FIRST);
-        IntStream.range(0, 20).forEach(round -> ask(2, 20));
+        peers.startSilent(2, 0);
+        peers.advance(20_000);
         assertThat(members.common("p", BOTH)).isEmpty();
         used.put("p", new ProgramUse(FIRST, BOTH));
         assertThat(members.common("p", BOTH)).contains(FIRST);
 
-        IntStream.rangeClosed(1, ProgramExchange.IGNORED_MAX).forEach(round -> ask(2, 20 + round));
+        for (int second = 0; second < 10; second++) {
+            peers.heartbeat(2);
+            peers.advance(1_000);
+        }
         assertThat(members.common("p", BOTH)).isEmpty();
         assertThat(members.problem("p", BOTH)).contains("upgrade it");
-    }
-
-    private void ask(int connects, int received) {
-        exchange.ask(
-                List.of(
-                        new PeerLink(
-                                PEER,
-                                "",
-                                true,
-                                0,
-                                0,
-                                0,
-                                0,
-                                0,
-                                received,
-                                0,
-                                0,
-                                0,
-                                connects,
-                                0,
-                                Optional.empty())));
     }
 }

@@ -27,6 +27,7 @@ import io.quorate.kv.state.KvStateMachine;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.server.node.NodeTrial;
 import io.quorate.server.node.TestNodes;
+import io.quorate.server.peer.NoTransport;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -217,7 +218,7 @@ class NodeTrialTest {
                                                                     Member.voter(NodeId.of(1), "a"),
                                                                     Member.voter(
                                                                             NodeId.of(2), "b"))),
-                                                    new SilentTransport(),
+                                                    new NoTransport(),
                                                     storage,
                                                     new KvStateMachine(new VersionedStore(store)),
                                                     EngineLimits.DEFAULT,

@@ -1,0 +1,29 @@
+package io.quorate.server.digest;
+
+import io.quorate.server.lifecycle.NodeService;
+import io.quorate.server.thread.DaemonThreads;
+import jakarta.inject.Named;
+import jakarta.inject.Singleton;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/** The thread that hashes states for {@link Digests}. */
+@Singleton
+@Named(Digests.EXECUTOR)
+final class DigestThread implements Executor, NodeService {
+    private final ExecutorService thread =
+            Executors.newSingleThreadExecutor(DaemonThreads.named("digests"));
+
+    @Override
+    public void execute(Runnable task) {
+        thread.execute(task);
+    }
+
+    /** Aborts the digest in progress, before the store closes. */
+    @Override
+    public void stop() {
+        thread.shutdownNow();
+        DaemonThreads.awaitTermination(thread);
+    }
+}

@@ -1,0 +1,59 @@
+package io.quorate.server.digest;
+
+import com.google.protobuf.ByteString;
+import io.quorate.api.Bytes;
+import io.quorate.api.StateMachine;
+import io.quorate.kv.state.VersionedStore;
+import io.quorate.server.config.NodeConfig;
+import io.quorate.server.peer.NodeInfoPart;
+import io.quorate.server.peer.v1.NodeInfo;
+import io.quorate.server.thread.Scheduler;
+import jakarta.inject.Named;
+import jakarta.inject.Singleton;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.Executor;
+
+/** The latest digests of this replica's state. A standalone node takes none. */
+@Singleton
+public final class Digests implements NodeInfoPart {
+    /** The name of the executor that hashes states, which takes minutes for a large one. */
+    public static final String EXECUTOR = "digests";
+
+    private final Optional<StateDigests> digests;
+
+    public Digests(
+            NodeConfig config,
+            VersionedStore store,
+            @Named(EXECUTOR) Executor executor,
+            Scheduler scheduler) {
+        this.digests =
+                config.digestInterval() == 0
+                        ? Optional.empty()
+                        : Optional.of(
+                                new StateDigests(
+                                        config.digestInterval(),
+                                        store::view,
+                                        executor,
+                                        scheduler::nanoTime));
+    }
+
+    /** Wraps a state machine so that it takes digests, unless they are turned off. */
+    public StateMachine takenFrom(StateMachine machine) {
+        return digests.isPresent() ? new DigestedStateMachine(machine, digests.get()) : machine;
+    }
+
+    /** The digests by position. */
+    public SortedMap<Long, Bytes> recent() {
+        return digests.map(StateDigests::recent).orElseGet(TreeMap::new);
+    }
+
+    @Override
+    public void addTo(NodeInfo.Builder info) {
+        recent().forEach(
+                        (position, digest) ->
+                                info.putDigests(
+                                        position, ByteString.copyFrom(digest.asByteBuffer())));
+    }
+}

@@ -1,0 +1,107 @@
+package io.quorate.server.disk;
+
+import io.quorate.api.ConsensusEngine;
+import io.quorate.api.EngineStatus;
+import io.quorate.api.NodeId;
+import io.quorate.server.disk.DiskFullPolicy.Disk;
+import io.quorate.server.disk.DiskFullPolicy.Voter;
+import io.quorate.server.kv.ReplicatedDatabase;
+import io.quorate.server.lifecycle.NodeService;
+import io.quorate.server.peer.NodeInfoPart;
+import io.quorate.server.peer.PeerDirectory;
+import io.quorate.server.peer.v1.NodeInfo;
+import io.quorate.server.thread.Scheduler;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Applies the {@link DiskFullPolicy} once a second while this node leads: it refuses writes, or
+ * transfers leadership to a voter with space. Reports this node's disk to its peers.
+ */
+@Singleton
+public final class DiskFullGuard implements NodeService, NodeInfoPart {
+    private static final Logger LOG = LoggerFactory.getLogger(DiskFullGuard.class);
+    private static final long PERIOD_MILLIS = 1_000;
+
+    private final ConsensusEngine engine;
+    private final ReplicatedDatabase database;
+    private final LocalDisk disk;
+    private final PeerDirectory peers;
+    private final Scheduler scheduler;
+    private CompletableFuture<?> transfer = CompletableFuture.completedFuture(null);
+
+    public DiskFullGuard(
+            ConsensusEngine engine,
+            ReplicatedDatabase database,
+            LocalDisk disk,
+            PeerDirectory peers,
+            Scheduler scheduler) {
+        this.engine = engine;
+        this.database = database;
+        this.disk = disk;
+        this.peers = peers;
+        this.scheduler = scheduler;
+    }
+
+    @Override
+    public void start() {
+        scheduler.every(PERIOD_MILLIS, this::decide);
+    }
+
+    @Override
+    public void addTo(NodeInfo.Builder info) {
+        info.setDiskFull(disk.isFull());
+    }
+
+    private void decide() {
+        EngineStatus status = engine.status();
+        if (!status.leading()) {
+            database.refuseWrites(Optional.empty());
+            return;
+        }
+        List<Voter> voters =
+                status.membership().voters().stream()
+                        .map(id -> new Voter(id, diskOf(id, status)))
+                        .toList();
+        DiskFullPolicy policy = DiskFullPolicy.of(status.node(), voters, id -> matched(status, id));
+        database.refuseWrites(policy.refusal());
+        policy.successor()
+                .filter(next -> transfer.isDone())
+                .ifPresent(next -> transferTo(next, status.node()));
+    }
+
+    private Disk diskOf(NodeId voter, EngineStatus status) {
+        Optional<Boolean> isFull =
+                voter.equals(status.node()) ? Optional.of(disk.isFull()) : peers.isDiskFull(voter);
+        return isFull.map(full -> full ? Disk.FULL : Disk.ROOM).orElse(Disk.UNKNOWN);
+    }
+
+    private static long matched(EngineStatus status, NodeId voter) {
+        return status.peers().stream()
+                .filter(peer -> peer.id().equals(voter))
+                .mapToLong(EngineStatus.Peer::matched)
+                .findFirst()
+                .orElse(0);
+    }
+
+    private void transferTo(NodeId successor, NodeId self) {
+        LOG.info("node {} lets node {} lead, which has room for writes", self, successor);
+        transfer =
+                engine.transferLeadership(successor)
+                        .toCompletableFuture()
+                        .whenComplete(
+                                (done, failure) -> {
+                                    if (failure != null) {
+                                        LOG.warn(
+                                                "node {} could not let node {} lead: {}",
+                                                self,
+                                                successor,
+                                                failure.getMessage());
+                                    }
+                                });
+    }
+}

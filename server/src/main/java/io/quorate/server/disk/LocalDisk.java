@@ -1,0 +1,7 @@
+package io.quorate.server.disk;
+
+/** The disk of this node. */
+public interface LocalDisk {
+    /** Whether it had too little space for writes at the last check. */
+    boolean isFull();
+}

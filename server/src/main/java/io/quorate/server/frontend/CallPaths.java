@@ -1,0 +1,74 @@
+package io.quorate.server.frontend;
+
+import io.quorate.kv.protocol.KvCaller;
+import io.quorate.kv.protocol.KvService;
+import io.quorate.server.config.NodeConfig;
+import io.quorate.server.kv.DatabaseService;
+import io.quorate.server.kv.MethodTable;
+import io.quorate.server.kv.ReplicatedDatabase;
+import io.quorate.server.observe.CallMeters;
+import io.quorate.server.peer.PeerConnections;
+import jakarta.inject.Singleton;
+import java.util.function.Function;
+
+/**
+ * Builds the path of a call for each client protocol: the meter, then the forwarding to the leader,
+ * then the handlers. The gate stands in front of it.
+ */
+@Singleton
+final class CallPaths {
+
+    /**
+     * The services for the callers of one protocol.
+     *
+     * @param local never forwards
+     * @param forwarding forwards to the leader
+     * @param forwardingFor forwards to the leader, within the timeout of a caller
+     */
+    record CallPath(
+            KvService local, KvService forwarding, Function<KvCaller, KvService> forwardingFor) {}
+
+    private final NodeConfig config;
+    private final NodeCalls nodeCalls;
+    private final DatabaseService dataCalls;
+    private final ReplicatedDatabase database;
+    private final PeerConnections connections;
+    private final CallMeters meters;
+
+    CallPaths(
+            NodeConfig config,
+            NodeCalls nodeCalls,
+            DatabaseService dataCalls,
+            ReplicatedDatabase database,
+            PeerConnections connections,
+            CallMeters meters) {
+        this.config = config;
+        this.nodeCalls = nodeCalls;
+        this.dataCalls = dataCalls;
+        this.database = database;
+        this.connections = connections;
+        this.meters = meters;
+    }
+
+    /**
+     * The path for one protocol.
+     *
+     * @param callers the members' addresses for that protocol
+     * @param main their addresses for the main protocol, over which calls are forwarded
+     */
+    CallPath create(MemberAddresses callers, MemberAddresses main) {
+        MethodTable handlers = nodeCalls.newTable(callers);
+        dataCalls.addTo(handlers);
+        ForwardingService forwarding =
+                new ForwardingService(
+                        handlers,
+                        connections,
+                        main::of,
+                        callers::of,
+                        config.engineLimits().proposalTimeout().toNanos());
+        return new CallPath(
+                meters.metered(handlers, () -> false),
+                meters.metered(forwarding, database::isFollower),
+                caller -> meters.metered(forwarding.to(caller), database::isFollower));
+    }
+}

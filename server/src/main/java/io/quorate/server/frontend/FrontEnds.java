@@ -1,0 +1,143 @@
+package io.quorate.server.frontend;
+
+import io.quorate.api.ConsensusEngine;
+import io.quorate.api.Member;
+import io.quorate.kv.protocol.FrontEndContext;
+import io.quorate.kv.protocol.KvAdmission;
+import io.quorate.kv.protocol.KvFrontEnd;
+import io.quorate.kv.protocol.KvFrontEndProvider;
+import io.quorate.kv.protocol.KvNode;
+import io.quorate.kv.protocol.KvService;
+import io.quorate.server.access.Gate;
+import io.quorate.server.admin.AdminService;
+import io.quorate.server.config.ClientProtocols;
+import io.quorate.server.config.FrontEndAddresses;
+import io.quorate.server.config.NodeConfig;
+import io.quorate.server.lifecycle.NodeService;
+import io.quorate.server.peer.PeerDirectory;
+import io.quorate.server.status.OpenPorts;
+import jakarta.inject.Singleton;
+import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Opens a front end for each client protocol that has an address in the config. */
+@Singleton
+public final class FrontEnds implements NodeService {
+    private static final Logger LOG = LoggerFactory.getLogger(FrontEnds.class);
+
+    /** The allowance for the parts of a request other than its command. */
+    private static final int OVERHEAD_BYTES_MAX = 64 << 10;
+
+    private final NodeConfig config;
+    private final ConsensusEngine engine;
+    private final Gate gate;
+    private final CallPaths paths;
+    private final Optional<KvService> administration;
+    private final PeerDirectory peers;
+    private final OpenPorts ports;
+
+    FrontEnds(
+            NodeConfig config,
+            ConsensusEngine engine,
+            Gate gate,
+            CallPaths paths,
+            Optional<AdminService> administration,
+            PeerDirectory peers,
+            OpenPorts ports) {
+        this.config = config;
+        this.engine = engine;
+        this.gate = gate;
+        this.paths = paths;
+        this.administration = administration.map(AdminService::calls);
+        this.peers = peers;
+        this.ports = ports;
+    }
+
+    @Override
+    public Phase phase() {
+        return Phase.FRONT_ENDS;
+    }
+
+    @Override
+    public void start() {
+        MemberAddresses main = new MemberAddresses(engine, peers::clientAddress);
+        open(
+                ClientProtocols.MAIN,
+                config.clientAddress(),
+                paths.create(main, main),
+                administration);
+        peers.setOwnClientAddress(ports.advertised(ports.clientAddress()));
+        config.frontEnds()
+                .forEach(
+                        (protocol, configured) -> {
+                            MemberAddresses addresses =
+                                    new MemberAddresses(
+                                            engine,
+                                            member -> addressOf(member, protocol, configured));
+                            open(
+                                    protocol,
+                                    configured.listen(),
+                                    paths.create(addresses, main),
+                                    Optional.empty());
+                        });
+    }
+
+    /** A node that is its only member may have no member address in the config, only a port. */
+    private String addressOf(Member member, String protocol, FrontEndAddresses configured) {
+        String address = configured.of(member);
+        return address.isEmpty() && engine.status().membership().members().size() == 1
+                ? ports.clientAddress(protocol).orElse("")
+                : address;
+    }
+
+    private void open(
+            String protocol, String address, CallPaths.CallPath path, Optional<KvService> admin) {
+        KvNode node = new ServedNode(path.forwarding(), gate, config.kvLimits(), new LongAdder());
+        KvAdmission local = gate.before(path.local(), admin);
+        KvAdmission admission =
+                (caller, method) -> {
+                    node.calls().increment();
+                    // A call is forwarded at most once.
+                    boolean mayForward = config.forwards() && !caller.forwarded();
+                    return (mayForward
+                                    ? gate.before(path.forwardingFor().apply(caller), admin)
+                                    : local)
+                            .servedTo(caller, method);
+                };
+        KvFrontEnd frontEnd =
+                KvFrontEndProvider.all()
+                        .named(protocol)
+                        .serve(
+                                new FrontEndContext(
+                                        address,
+                                        config.clients().tls(),
+                                        config.clients().certificates(),
+                                        config.kvLimits().commandBytesMax() + OVERHEAD_BYTES_MAX,
+                                        admission,
+                                        admin.isPresent(),
+                                        Optional.of(node)));
+        ports.add(protocol, frontEnd, node.calls());
+        LOG.info(
+                "node {} serves clients at {} over {}",
+                config.self(),
+                frontEnd.address(),
+                protocol);
+    }
+
+    /** Makes health checks report that the node serves no clients. */
+    public void reportNotServing() {
+        ports.frontEnds().forEach(KvFrontEnd::tellNotServing);
+    }
+
+    /** Cuts all connections at once. */
+    public void kill() {
+        ports.frontEnds().forEach(KvFrontEnd::kill);
+    }
+
+    @Override
+    public void stop() {
+        ports.frontEnds().forEach(KvFrontEnd::close);
+    }
+}

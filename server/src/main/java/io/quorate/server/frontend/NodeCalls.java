@@ -1,0 +1,123 @@
+package io.quorate.server.frontend;
+
+import com.google.protobuf.ByteString;
+import io.quorate.kv.KvDatabase;
+import io.quorate.kv.KvStatistics;
+import io.quorate.kv.protocol.KvMethod;
+import io.quorate.kv.v1.DigestsReply;
+import io.quorate.kv.v1.PingReply;
+import io.quorate.kv.v1.SetFaultReply;
+import io.quorate.kv.v1.SetFaultRequest;
+import io.quorate.kv.v1.StatisticsReply;
+import io.quorate.kv.v1.StatusReply;
+import io.quorate.kv.v1.StatusRequest;
+import io.quorate.server.admin.StateSender;
+import io.quorate.server.digest.Digests;
+import io.quorate.server.kv.Commands;
+import io.quorate.server.kv.Failures;
+import io.quorate.server.kv.MethodTable;
+import io.quorate.server.observe.NodeHistory;
+import io.quorate.server.status.EngineReport;
+import io.quorate.server.status.NodeStatus;
+import jakarta.inject.Singleton;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** Handles the calls about this node and its cluster, as opposed to those about data. */
+@Singleton
+final class NodeCalls {
+    private final NodeStatus status;
+    private final EngineReport report;
+    private final NodeHistory history;
+    private final KvDatabase database;
+    private final Digests digests;
+    private final StateSender states;
+
+    NodeCalls(
+            NodeStatus status,
+            EngineReport report,
+            NodeHistory history,
+            KvDatabase database,
+            Digests digests,
+            StateSender states) {
+        this.status = status;
+        this.report = report;
+        this.history = history;
+        this.database = database;
+        this.digests = digests;
+        this.states = states;
+    }
+
+    /** Creates the table for the callers of one protocol, with these handlers in it. */
+    MethodTable newTable(MemberAddresses addresses) {
+        MethodTable table = new MethodTable(new Failures(addresses::of, report::missingVoters));
+        table.onCall(KvMethod.STATUS, request -> status(request, addresses));
+        table.onCall(
+                KvMethod.STATISTICS,
+                request -> database.countStatistics().thenApply(NodeCalls::statistics));
+        table.onImmediateCall(
+                KvMethod.CLUSTER_HEALTH, request -> report.clusterHealth(addresses::of));
+        table.onImmediateCall(KvMethod.SET_FAULT, this::setFault);
+        table.onImmediateCall(KvMethod.DIGESTS, request -> digests());
+        table.onImmediateCall(
+                KvMethod.PING,
+                request -> PingReply.newBuilder().setPayload(request.getPayload()).build());
+        table.onStream(KvMethod.STATE, (request, sink) -> states.sendState(sink, table.failures()));
+        return table;
+    }
+
+    private CompletionStage<StatusReply> status(StatusRequest request, MemberAddresses addresses) {
+        if (!request.getDigest()) {
+            return CompletableFuture.completedFuture(withoutDigest(request, addresses).build());
+        }
+        return database.digest()
+                .thenApply(
+                        digest ->
+                                withoutDigest(request, addresses)
+                                        .setDigest(
+                                                ByteString.copyFrom(digest.hash().asByteBuffer()))
+                                        .setDigestPosition(digest.position())
+                                        .build());
+    }
+
+    private StatusReply.Builder withoutDigest(StatusRequest request, MemberAddresses addresses) {
+        StatusReply.Builder reply = status.get();
+        reply.getMembersBuilderList()
+                .forEach(member -> member.setClientAddress(addresses.of(member.getNode())));
+        return request.hasPastAfterMillis()
+                ? reply.setPast(history.after(request.getPastAfterMillis()))
+                : reply;
+    }
+
+    private SetFaultReply setFault(SetFaultRequest request) {
+        database.setFault(Commands.fault(request));
+        return SetFaultReply.newBuilder().setNode(status.get().getNode()).build();
+    }
+
+    private DigestsReply digests() {
+        DigestsReply.Builder reply = DigestsReply.newBuilder();
+        digests.recent()
+                .forEach(
+                        (position, digest) ->
+                                reply.addDigestsBuilder()
+                                        .setPosition(position)
+                                        .setDigest(ByteString.copyFrom(digest.asByteBuffer())));
+        return reply.build();
+    }
+
+    private static StatisticsReply statistics(KvStatistics kept) {
+        return StatisticsReply.newBuilder()
+                .setVersion(kept.version())
+                .setOldestVersion(kept.oldestVersion())
+                .setHistoryVersions(kept.historyVersions())
+                .setHistoryBytes(kept.historyBytes())
+                .setConflictSegments(kept.conflictSegments())
+                .setSessions(kept.sessions())
+                .setTimeMillis(kept.timeMillis())
+                .setKeys(kept.size().keys())
+                .setBytes(kept.size().bytes())
+                .setCommitted(kept.committed())
+                .setAborted(kept.aborted())
+                .build();
+    }
+}

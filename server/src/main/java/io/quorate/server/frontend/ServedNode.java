@@ -1,0 +1,32 @@
+package io.quorate.server.frontend;
+
+import io.quorate.kv.KvLimits;
+import io.quorate.kv.protocol.KvCaller;
+import io.quorate.kv.protocol.KvFailure;
+import io.quorate.kv.protocol.KvMethod;
+import io.quorate.kv.protocol.KvNode;
+import io.quorate.kv.protocol.KvRole;
+import io.quorate.kv.protocol.KvService;
+import io.quorate.kv.v1.StatusReply;
+import io.quorate.kv.v1.StatusRequest;
+import io.quorate.server.access.Gate;
+import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
+
+/** This node as one of its front ends sees it. */
+record ServedNode(KvService service, Gate gate, KvLimits limits, LongAdder calls)
+        implements KvNode {
+
+    @Override
+    public Optional<KvFailure> refusal(KvCaller caller, KvRole needed, String what) {
+        return gate.refusal(caller, needed, what);
+    }
+
+    @Override
+    public StatusReply status() {
+        // Without a digest, the answer is there when the call returns.
+        return service.call(KvMethod.STATUS, StatusRequest.getDefaultInstance())
+                .toCompletableFuture()
+                .join();
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * The path of a client's call, from its front end through the gate, the meter and the forwarding to
+ * its handler.
+ */
+@NullMarked
+package io.quorate.server.frontend;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,77 @@
+package io.quorate.server.group;
+
+import io.quorate.api.ConsensusEngine;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.EngineEvent;
+import io.quorate.api.StateMachine;
+import io.quorate.server.config.NodeConfig;
+import io.quorate.server.digest.Rebuild;
+import io.quorate.server.lifecycle.NodeService;
+import io.quorate.server.lifecycle.StopSignal;
+import io.quorate.server.log.EventLog;
+import io.quorate.server.program.MissingPrograms;
+import jakarta.inject.Singleton;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Starts and stops the group's engine, and stops the node if the engine fails. */
+@Singleton
+final class EngineService implements NodeService {
+    private static final Logger LOG = LoggerFactory.getLogger(EngineService.class);
+
+    private final Rebuild rebuild;
+    private final Optional<StateMachine> machine;
+    private final ConsensusEngine engine;
+    private final MissingPrograms programs;
+    private final StopSignal stop;
+
+    EngineService(
+            NodeConfig config,
+            ConsensusEngine engine,
+            Optional<StateMachine> machine,
+            MissingPrograms programs,
+            StopSignal stop) {
+        this.rebuild = new Rebuild(config.dataDirectory());
+        this.machine = machine;
+        this.engine = engine;
+        this.programs = programs;
+        this.stop = stop;
+    }
+
+    @Override
+    public Phase phase() {
+        return Phase.ENGINE;
+    }
+
+    @Override
+    public void start() {
+        engine.addListener(new EventLog());
+        engine.addListener(
+                event -> {
+                    if (event.kind() == EngineEvent.Kind.FAILED) {
+                        failed(event);
+                    }
+                });
+        engine.start();
+        machine.ifPresent(started -> rebuild.finishWith(started, engine));
+    }
+
+    /** A node that lacks a program stays up, so that its status can name the program. */
+    private void failed(EngineEvent event) {
+        Optional<String> waiting = programs.waiting();
+        if (waiting.isPresent()) {
+            LOG.error("node {} {}", event.node(), waiting.get());
+        } else {
+            stop.raise(
+                    engine.status()
+                            .failure()
+                            .orElseGet(() -> new ConsensusError.InvariantBroken(event.detail())));
+        }
+    }
+
+    @Override
+    public void stop() {
+        engine.close();
+    }
+}

@@ -1,0 +1,140 @@
+package io.quorate.server.group;
+
+import io.micronaut.context.annotation.Bean;
+import io.micronaut.context.annotation.Factory;
+import io.quorate.api.ConsensusEngine;
+import io.quorate.api.EngineContext;
+import io.quorate.api.Membership;
+import io.quorate.api.NodeId;
+import io.quorate.api.ReservedGroups;
+import io.quorate.api.Settings;
+import io.quorate.api.StateMachine;
+import io.quorate.api.Transport;
+import io.quorate.kv.KvDatabase;
+import io.quorate.kv.KvStore;
+import io.quorate.kv.state.KvStateMachine;
+import io.quorate.kv.state.VersionedStore;
+import io.quorate.runtime.generation.Engines;
+import io.quorate.runtime.generation.StoredGroup;
+import io.quorate.runtime.generation.SwitchableEngine;
+import io.quorate.server.clock.Clocks;
+import io.quorate.server.config.NodeConfig;
+import io.quorate.server.digest.Digests;
+import io.quorate.server.digest.Rebuild;
+import io.quorate.server.digest.RebuiltStateMachine;
+import io.quorate.server.kv.DatabaseService;
+import io.quorate.server.kv.FaultyDatabase;
+import io.quorate.server.kv.ReplicatedDatabase;
+import io.quorate.server.kv.Watches;
+import io.quorate.server.lifecycle.Replicated;
+import io.quorate.server.lifecycle.Standalone;
+import io.quorate.server.peer.Features;
+import io.quorate.server.program.ProgramCommands;
+import io.quorate.server.repair.NodeRepair;
+import io.quorate.server.thread.Readers;
+import jakarta.inject.Singleton;
+import java.io.IOException;
+import java.util.Objects;
+import java.util.concurrent.ThreadLocalRandom;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Creates those parts of the group that the config chooses, or that other modules define. */
+@Factory
+final class GroupFactory {
+    private static final Logger LOG = LoggerFactory.getLogger(GroupFactory.class);
+
+    @Singleton
+    @Bean(preDestroy = "close")
+    KvStore store(NodeRepair.Parts parts) {
+        return parts.openStore();
+    }
+
+    @Singleton
+    VersionedStore versionedStore(KvStore store) {
+        return new VersionedStore(store);
+    }
+
+    @Singleton
+    Features features(NodeConfig config, VersionedStore store) {
+        return Features.of(store.programs().available(), !config.allowsDowngrade());
+    }
+
+    @Singleton
+    @Replicated
+    StateMachine stateMachine(NodeConfig config, VersionedStore store, Digests digests)
+            throws IOException {
+        StateMachine machine = new KvStateMachine(store);
+        boolean isRebuilt = new Rebuild(config.dataDirectory()).loadInto(machine);
+        StateMachine digested = digests.takenFrom(machine);
+        return isRebuilt ? new RebuiltStateMachine(digested) : digested;
+    }
+
+    @Singleton
+    @Replicated
+    @Bean(preDestroy = "close")
+    SwitchableEngine engine(
+            NodeConfig config,
+            Transport transport,
+            StoredGroup stored,
+            Engines engines,
+            StateMachine machine) {
+        String first = stored.firstEngine();
+        return SwitchableEngine.create(
+                new EngineContext(
+                        config.cluster(),
+                        ReservedGroups.SERVER_STATE,
+                        0,
+                        config.self(),
+                        Membership.initial(config.members()),
+                        transport,
+                        stored.storage(),
+                        machine,
+                        config.engineLimits(),
+                        Settings.of(engines.needed(first), config.engineSettings(first)),
+                        Objects.hash(stored.storage().incarnation(), System.nanoTime())),
+                first,
+                engines);
+    }
+
+    @Singleton
+    @Standalone
+    @Bean(preDestroy = "close")
+    ConsensusEngine standaloneEngine(NodeId self, VersionedStore store) {
+        return new StandaloneEngine(self, new KvStateMachine(store));
+    }
+
+    @Singleton
+    @Bean(typed = ReplicatedDatabase.class)
+    ReplicatedDatabase database(
+            NodeConfig config,
+            ConsensusEngine engine,
+            VersionedStore store,
+            Readers readers,
+            Clocks clocks) {
+        return new ReplicatedDatabase(
+                engine,
+                store,
+                config.kvLimits(),
+                readers.forQueries(),
+                readers.forWatches(),
+                clocks::commandMillis);
+    }
+
+    /** The database as clients see it, with injected faults if the config allows them. */
+    @Singleton
+    KvDatabase clientDatabase(NodeConfig config, ReplicatedDatabase database) {
+        if (!config.faultInjection()) {
+            return database;
+        }
+        LOG.warn("node {} simulates faults for every client that requests them", config.self());
+        return new FaultyDatabase(
+                database, System::nanoTime, () -> ThreadLocalRandom.current().nextDouble());
+    }
+
+    @Singleton
+    DatabaseService databaseService(
+            KvDatabase database, Watches watches, ProgramCommands programs) {
+        return new DatabaseService(database, watches, programs::of);
+    }
+}

@@ -1,0 +1,33 @@
+package io.quorate.server.lifecycle;
+
+/**
+ * A part of a node that does work of its own. The container creates all parts first. The node then
+ * starts every bean of this type by {@link Phase}, and stops them in the reverse order.
+ */
+public interface NodeService {
+
+    /** The order of the start. */
+    enum Phase {
+        /** The consensus engine recovers from its storage. */
+        ENGINE,
+        /** The transport connects to the peers. */
+        NETWORK,
+        /** Timers and background work. */
+        BACKGROUND,
+        /** The ports for clients. */
+        FRONT_ENDS,
+        /** Watches and backups, which stop before the front ends wait for running calls. */
+        STREAMS,
+        /** The HTTP pages, which show all other parts. */
+        PAGES
+    }
+
+    default Phase phase() {
+        return Phase.BACKGROUND;
+    }
+
+    default void start() {}
+
+    /** Also called if {@link #start} failed or never ran. */
+    default void stop() {}
+}

@@ -1,0 +1,13 @@
+package io.quorate.server.lifecycle;
+
+import io.micronaut.context.annotation.Requires;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+
+/** Marks a bean that only the member of a cluster has. */
+@Retention(RetentionPolicy.RUNTIME)
+@Requires(property = Replicated.MODE, value = "REPLICATED")
+public @interface Replicated {
+    /** The container's property with the name of the node's deployment mode. */
+    String MODE = "quorate.deployment-mode";
+}

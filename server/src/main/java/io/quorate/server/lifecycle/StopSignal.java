@@ -1,0 +1,53 @@
+package io.quorate.server.lifecycle;
+
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import io.quorate.api.ConsensusError;
+import jakarta.inject.Singleton;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reports the fatal failure of a part to the node, and then to the node's owner. */
+@Singleton
+public final class StopSignal {
+    private static final Logger LOG = LoggerFactory.getLogger(StopSignal.class);
+
+    private final CompletableFuture<ConsensusError> failure = new CompletableFuture<>();
+    private final CompletableFuture<ConsensusError> stopped = new CompletableFuture<>();
+
+    /** Reports a fatal failure. Only the first one counts. */
+    public void raise(ConsensusError cause) {
+        failure.complete(cause);
+    }
+
+    /**
+     * Sets the callback that runs after a failure, also an earlier one, and before {@link #stopped}
+     * completes. Both happen on a new thread: an owner that closed the node on the failed part's
+     * thread would deadlock.
+     */
+    public void handle(Runnable stopServing) {
+        failure.thenAcceptAsync(
+                cause -> {
+                    try {
+                        stopServing.run();
+                    } catch (RuntimeException | Error e) {
+                        LOG.warn("the node has failed, and cannot notify its clients", e);
+                    } finally {
+                        stopped.complete(cause);
+                    }
+                },
+                task ->
+                        new ThreadFactoryBuilder()
+                                .setDaemon(true)
+                                .setNameFormat("stop")
+                                .build()
+                                .newThread(task)
+                                .start());
+    }
+
+    /** Completes with the failure once the node no longer serves clients. */
+    public CompletionStage<ConsensusError> stopped() {
+        return stopped.minimalCompletionStage();
+    }
+}

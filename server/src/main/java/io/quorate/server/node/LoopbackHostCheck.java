@@ -1,0 +1,64 @@
+package io.quorate.server.node;
+
+import io.quorate.api.HostPort;
+import io.quorate.api.Member;
+import io.quorate.server.config.NodeConfig;
+import io.quorate.server.config.Part;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.Optional;
+
+/**
+ * Finds a node whose own name leads to this machine alone, as that of a new Debian does: it listens
+ * where no other machine reaches it.
+ */
+final class LoopbackHostCheck {
+
+    private LoopbackHostCheck() {}
+
+    /** The problem with a node's own address in the list of members, as a sentence. */
+    static Optional<String> problem(NodeConfig config) {
+        String bind = config.settingsOf(Part.TRANSPORT).getOrDefault("bind", "");
+        Optional<String> own =
+                config.members().stream()
+                        .filter(member -> member.id().equals(config.self()))
+                        .flatMap(member -> host(member).stream())
+                        .findFirst();
+        boolean isAmongOthers =
+                config.members().stream()
+                        .flatMap(member -> host(member).stream())
+                        .anyMatch(
+                                host ->
+                                        !HostPort.isLoopback(host)
+                                                && !own.equals(Optional.of(host)));
+        if (own.isEmpty() || !isAmongOthers || !bind.isEmpty()) {
+            return Optional.empty();
+        }
+        return loopback(own.get())
+                .map(
+                        address ->
+                                "cannot be reached by other machines: its host name '"
+                                        + own.get()
+                                        + "' means "
+                                        + address
+                                        + " here:"
+                                        + " correct the name in /etc/hosts, or set transport."
+                                        + config.transport()
+                                        + ".bind, and server.bind for clients, to \"0.0.0.0\"");
+    }
+
+    private static Optional<String> host(Member member) {
+        return HostPort.findLenient(member.address()).map(HostPort::host);
+    }
+
+    private static Optional<String> loopback(String host) {
+        try {
+            InetAddress found = InetAddress.getByName(host);
+            return found.isLoopbackAddress()
+                    ? Optional.of(found.getHostAddress())
+                    : Optional.empty();
+        } catch (UnknownHostException e) {
+            return Optional.empty();
+        }
+    }
+}

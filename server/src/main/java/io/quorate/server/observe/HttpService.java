@@ -1,0 +1,65 @@
+package io.quorate.server.observe;
+
+import io.quorate.server.config.NodeConfig;
+import io.quorate.server.lifecycle.NodeService;
+import io.quorate.server.status.OpenPorts;
+import jakarta.inject.Provider;
+import jakarta.inject.Singleton;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Serves the {@link Pages} of this node, if its config has an HTTP address. */
+@Singleton
+final class HttpService implements NodeService {
+    private static final Logger LOG = LoggerFactory.getLogger(HttpService.class);
+
+    private final NodeConfig config;
+    private final Provider<Pages> pages;
+    private final OpenPorts ports;
+    private final RepairProbes probes;
+    private @Nullable HttpFrontEnd http;
+
+    /**
+     * @param pages created at the start, since the metrics describe a running node
+     */
+    HttpService(NodeConfig config, Provider<Pages> pages, OpenPorts ports, RepairProbes probes) {
+        this.config = config;
+        this.pages = pages;
+        this.ports = ports;
+        this.probes = probes;
+    }
+
+    @Override
+    public Phase phase() {
+        return Phase.PAGES;
+    }
+
+    @Override
+    public void start() {
+        if (config.httpAddress().isEmpty()) {
+            return;
+        }
+        Pages created = pages.get();
+        // After a repair, the probes still listen at the same address.
+        probes.stop();
+        http =
+                new HttpFrontEnd(
+                        config.httpAddress(),
+                        config.clients().tls().filter(tls -> config.httpTls()),
+                        created);
+        ports.setHttpAddress(http.address());
+        LOG.info(
+                "node {} shows itself at {}://{}",
+                config.self(),
+                config.httpTls() ? "https" : "http",
+                http.address());
+    }
+
+    @Override
+    public void stop() {
+        if (http != null) {
+            http.close();
+        }
+    }
+}

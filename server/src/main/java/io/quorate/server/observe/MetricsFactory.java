@@ -1,0 +1,22 @@
+package io.quorate.server.observe;
+
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.micronaut.context.annotation.Bean;
+import io.micronaut.context.annotation.Factory;
+import jakarta.inject.Singleton;
+
+/** Creates the registry of this node's metrics, and binds the node to it. */
+@Factory
+final class MetricsFactory {
+    @Singleton
+    PrometheusMeterRegistry registry() {
+        return new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    }
+
+    @Singleton
+    @Bean(preDestroy = "close")
+    Metrics metrics(PrometheusMeterRegistry registry, NodeView view) {
+        return new Metrics(registry, view);
+    }
+}

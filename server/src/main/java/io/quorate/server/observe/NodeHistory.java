@@ -1,0 +1,89 @@
+package io.quorate.server.observe;
+
+import io.quorate.api.ConsensusEngine;
+import io.quorate.kv.v1.Past;
+import io.quorate.kv.v1.PastEvent;
+import io.quorate.kv.v1.StatusReply;
+import io.quorate.runtime.generation.Generation;
+import io.quorate.server.lifecycle.NodeService;
+import io.quorate.server.status.EngineReport;
+import io.quorate.server.status.Footprint;
+import io.quorate.server.thread.Scheduler;
+import jakarta.inject.Singleton;
+
+/** Records the last minutes of this node for the pages: its events, and a sample of each second. */
+@Singleton
+public final class NodeHistory implements NodeService {
+    private static final long PERIOD_MILLIS = 1_000;
+
+    private final EngineReport report;
+    private final CallMeters calls;
+    private final Footprint footprint;
+    private final Scheduler scheduler;
+    private final RecentEvents events = new RecentEvents();
+    private final RecentPast past = new RecentPast(new RecentSeconds(), events);
+    private final LinkLog links = new LinkLog(events::add);
+    private long sampledNanos;
+
+    NodeHistory(
+            ConsensusEngine engine,
+            EngineReport report,
+            CallMeters calls,
+            Footprint footprint,
+            Scheduler scheduler) {
+        this.report = report;
+        this.calls = calls;
+        this.footprint = footprint;
+        this.scheduler = scheduler;
+        engine.addListener(events);
+    }
+
+    @Override
+    public void start() {
+        sampledNanos = scheduler.nanoTime();
+        scheduler.after(PERIOD_MILLIS, () -> scheduler.every(PERIOD_MILLIS, this::sample));
+    }
+
+    private void sample() {
+        long now = scheduler.nanoTime();
+        StatusReply status = report.progress();
+        footprint.count(status.getApplied());
+        links.look(status);
+        past.seconds()
+                .add(
+                        RecentSeconds.second(
+                                now - sampledNanos,
+                                calls.writes().interval(),
+                                calls.reads().interval(),
+                                status));
+        sampledNanos = now;
+    }
+
+    RecentPast past() {
+        return past;
+    }
+
+    /** The events and samples after a time, in milliseconds since 1970. */
+    public Past after(long millis) {
+        return past.after(millis);
+    }
+
+    /** Records that damaged files were repaired. */
+    public void repaired(String what) {
+        events.add(PastEvent.newBuilder().setKind("repaired").setDetail(what));
+    }
+
+    /** Records that another engine serves the node. */
+    public void engineChanged(Generation generation) {
+        events.add(
+                PastEvent.newBuilder()
+                        .setKind("engine_changed")
+                        .setEpoch(generation.epochs())
+                        .setPosition(generation.start())
+                        .setDetail(
+                                "engine "
+                                        + generation.engine()
+                                        + " serves, generation "
+                                        + generation.number()));
+    }
+}

@@ -1,0 +1,9 @@
+package io.quorate.server.peer;
+
+import io.quorate.server.peer.v1.NodeInfo;
+
+/** A bean that adds its fields to the {@link NodeInfo} that this node sends to its peers. */
+public interface NodeInfoPart {
+    /** Runs on the scheduler, so it must not block. */
+    void addTo(NodeInfo.Builder info);
+}

@@ -1,0 +1,133 @@
+package io.quorate.server.peer;
+
+import com.google.protobuf.Message;
+import io.quorate.kv.KvErrorCode;
+import io.quorate.kv.protocol.KvConnection;
+import io.quorate.kv.protocol.KvFailure;
+import io.quorate.kv.protocol.KvMethod;
+import io.quorate.kv.protocol.KvProtocol;
+import io.quorate.kv.protocol.Reach;
+import io.quorate.server.config.NodeConfig;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+
+/**
+ * The connections of this node to the client ports of other nodes, one for each address. They serve
+ * forwarded calls, the cluster page, and checks of nodes outside the peer transport. Thread-safe.
+ */
+public final class PeerConnections implements AutoCloseable {
+    /** An unused connection is closed after this time, such as that to a removed member. */
+    private static final long IDLE_NANOS_MAX = TimeUnit.MINUTES.toNanos(5);
+
+    /**
+     * A connection.
+     *
+     * @param reach whether the node was reachable at the last forwarded call
+     */
+    public record Peer(KvConnection connection, Reach reach) {
+        private void close() {
+            reach.close();
+            connection.close();
+        }
+    }
+
+    private static final class Slot {
+        final CompletableFuture<Peer> peer;
+        long usedNanos;
+
+        Slot(CompletableFuture<Peer> peer) {
+            this.peer = peer;
+        }
+    }
+
+    private final Function<String, KvConnection> connect;
+    private final Executor connector;
+    private final LongSupplier nanoTime;
+    private final Map<String, Slot> byAddress = new HashMap<>();
+    private boolean closed;
+
+    /**
+     * Creates an empty pool.
+     *
+     * @param connector runs {@code connect}, which may block
+     */
+    public PeerConnections(
+            Function<String, KvConnection> connect, Executor connector, LongSupplier nanoTime) {
+        this.connect = connect;
+        this.connector = connector;
+        this.nanoTime = nanoTime;
+    }
+
+    /** Opens a connection outside a pool. The other node answers its calls, and forwards none. */
+    public static KvConnection open(NodeConfig config, String address) {
+        return KvProtocol.all()
+                .named(KvProtocol.DEFAULT)
+                .connectionTo(address, config.clients().asClient().forwarding());
+    }
+
+    /** The connection to an address. It reconnects at once if it is waiting for a retry. */
+    public CompletableFuture<Peer> to(String address) {
+        return slot(address)
+                .thenApply(
+                        peer -> {
+                            peer.connection().reconnect();
+                            return peer;
+                        });
+    }
+
+    private synchronized CompletableFuture<Peer> slot(String address) {
+        if (closed) {
+            return CompletableFuture.failedFuture(
+                    KvFailure.silence(KvErrorCode.CLOSED, "this node is stopping", false));
+        }
+        Slot slot = byAddress.get(address);
+        if (slot == null || slot.peer.isCompletedExceptionally()) {
+            slot = new Slot(CompletableFuture.supplyAsync(() -> peer(address), connector));
+            byAddress.put(address, slot);
+        }
+        slot.usedNanos = nanoTime.getAsLong();
+        return slot.peer;
+    }
+
+    private Peer peer(String address) {
+        KvConnection connection = connect.apply(address);
+        return new Peer(connection, new Reach(connection));
+    }
+
+    /** Makes one call at an address. Never blocks. */
+    public <Q extends Message, A extends Message> CompletableFuture<A> call(
+            String address, KvMethod<Q, A> method, Q request, long timeoutNanos) {
+        return to(address)
+                .thenCompose(peer -> peer.connection().call(method, request, timeoutNanos));
+    }
+
+    /** Closes the connections that were not used for a long time. May block. */
+    public void closeIdle() {
+        long now = nanoTime.getAsLong();
+        closeIf(slot -> now - slot.usedNanos > IDLE_NANOS_MAX);
+    }
+
+    private void closeIf(Predicate<Slot> condition) {
+        List<Slot> removed;
+        synchronized (this) {
+            removed = byAddress.values().stream().filter(condition).toList();
+            byAddress.values().removeAll(removed);
+        }
+        removed.forEach(slot -> slot.peer.thenAccept(Peer::close));
+    }
+
+    @Override
+    public void close() {
+        synchronized (this) {
+            closed = true;
+        }
+        closeIf(slot -> true);
+    }
+}

@@ -1,0 +1,186 @@
+package io.quorate.server.peer;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.HostPort;
+import io.quorate.api.Member;
+import io.quorate.api.NodeId;
+import io.quorate.api.PeerLink;
+import io.quorate.api.Transport;
+import io.quorate.kv.ProgramId;
+import io.quorate.server.peer.v1.NodeInfo;
+import io.quorate.server.thread.Scheduler;
+import jakarta.inject.Singleton;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What the peers have reported about themselves. {@link PeerExchange} fills it, and every other
+ * part of the server reads it instead of asking a peer. Thread-safe.
+ */
+@Singleton
+public final class PeerDirectory {
+    private static final Logger LOG = LoggerFactory.getLogger(PeerDirectory.class);
+
+    /** A peer's disk and digests count as unknown after this time without a report. */
+    private static final long RECENT_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    private static final int ADDRESS_LENGTH_MAX = 300;
+
+    /** A peer's last report of the fields that change while it runs. */
+    private record Report(NodeInfo info, long receivedNanos) {}
+
+    private final NodeId self;
+    private final Features own;
+    private final Transport transport;
+    private final Scheduler scheduler;
+    private final Map<NodeId, Features> features = new ConcurrentHashMap<>();
+
+    /**
+     * For each peer, the {@link PeerLink#connects} of the connection that reported its features.
+     */
+    private final Map<NodeId, Long> featuresConnection = new ConcurrentHashMap<>();
+
+    private final Map<NodeId, String> builds = new ConcurrentHashMap<>();
+    private final Map<NodeId, String> clientAddresses = new ConcurrentHashMap<>();
+    private final Map<NodeId, Report> reports = new ConcurrentHashMap<>();
+    private final List<BiConsumer<NodeId, Long>> clockListeners = new CopyOnWriteArrayList<>();
+
+    public PeerDirectory(NodeId self, Features own, Transport transport, Scheduler scheduler) {
+        this.self = self;
+        this.own = own;
+        this.transport = transport;
+        this.scheduler = scheduler;
+        features.put(self, own);
+    }
+
+    /**
+     * Whether every one of these members runs with a feature right now. A member that is down does
+     * not count, since it may restart with an older build.
+     */
+    public boolean allSupport(ProgramId feature, List<NodeId> members) {
+        List<PeerLink> links = transport.links();
+        return members.stream()
+                .allMatch(
+                        member ->
+                                isCurrent(member, links)
+                                        && features(member)
+                                                .filter(has -> has.has(feature))
+                                                .isPresent());
+    }
+
+    private boolean isCurrent(NodeId member, List<PeerLink> links) {
+        long connection = featuresConnection.getOrDefault(member, -1L);
+        return member.equals(self)
+                || links.stream()
+                        .anyMatch(
+                                link ->
+                                        link.peer().equals(member)
+                                                && link.connected()
+                                                && link.connects() == connection);
+    }
+
+    /** The features that a node reported last; empty if it has not since it last connected. */
+    public Optional<Features> features(NodeId node) {
+        return Optional.ofNullable(features.get(node));
+    }
+
+    /** The features of all nodes that have reported theirs, this one included. */
+    public Collection<Features> allFeatures() {
+        return Collections.unmodifiableCollection(features.values());
+    }
+
+    public Features ownFeatures() {
+        return own;
+    }
+
+    /** Records the features of a node that is about to join, and has no connection yet. */
+    public void introduce(NodeId newcomer, Features reported) {
+        features.put(newcomer, reported);
+    }
+
+    /** Whether a peer is connected. */
+    public boolean isAnyConnected() {
+        return transport.links().stream().anyMatch(PeerLink::connected);
+    }
+
+    /** The address at which a member serves clients over the main protocol; empty if unknown. */
+    public String clientAddress(Member member) {
+        return member.clientAddress().isEmpty()
+                ? clientAddress(member.id())
+                : member.clientAddress();
+    }
+
+    String clientAddress(NodeId node) {
+        return clientAddresses.getOrDefault(node, "");
+    }
+
+    /** Records the address at which this node serves clients, once its port is open. */
+    public void setOwnClientAddress(String address) {
+        clientAddresses.put(self, address);
+    }
+
+    /** Whether a peer's disk is full; empty without a recent report. */
+    public Optional<Boolean> isDiskFull(NodeId peer) {
+        return recent(peer).filter(NodeInfo::hasDiskFull).map(NodeInfo::getDiskFull);
+    }
+
+    /** A peer's digest at a position; empty unless a recent report has it. */
+    public Optional<Bytes> digest(NodeId peer, long position) {
+        return recent(peer)
+                .map(info -> info.getDigestsMap().get(position))
+                .map(digest -> Bytes.wrap(digest.toByteArray()));
+    }
+
+    private Optional<NodeInfo> recent(NodeId peer) {
+        return Optional.ofNullable(reports.get(peer))
+                .filter(report -> scheduler.nanoTime() - report.receivedNanos() < RECENT_NANOS)
+                .map(Report::info);
+    }
+
+    /** Adds a callback for each clock reading that arrives. It runs on the scheduler. */
+    public void onClock(BiConsumer<NodeId, Long> listener) {
+        clockListeners.add(listener);
+    }
+
+    /**
+     * Records the fields that a peer has reported, and keeps the others.
+     *
+     * @param connection the {@link PeerLink#connects} of the connection that was asked
+     * @throws io.quorate.kv.KvException if a feature is invalid; nothing is recorded then
+     */
+    void record(NodeId peer, long connection, NodeInfo info) {
+        if (info.hasFeatures()) {
+            features.put(peer, Features.of(info.getFeatures()));
+            featuresConnection.put(peer, connection);
+        }
+        String address = info.getClientAddress();
+        if (address.length() <= ADDRESS_LENGTH_MAX && HostPort.problem(address).isEmpty()) {
+            clientAddresses.put(peer, address);
+        }
+        if (info.hasDiskFull() || info.getDigestsCount() > 0) {
+            reports.put(peer, new Report(info, scheduler.nanoTime()));
+        }
+        if (info.hasClockMillis()) {
+            clockListeners.forEach(listener -> listener.accept(peer, info.getClockMillis()));
+        }
+        if (!info.getBuild().isEmpty()
+                && !info.getBuild().equals(builds.put(peer, info.getBuild()))) {
+            LOG.info("node {} sees that node {} runs version {}", self, peer, info.getBuild());
+        }
+    }
+
+    /** Forgets the features of a peer that may have restarted with another build. */
+    void forgetFeatures(NodeId peer) {
+        featuresConnection.remove(peer);
+        features.remove(peer);
+    }
+}

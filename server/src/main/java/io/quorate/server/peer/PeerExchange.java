@@ -1,0 +1,196 @@
+package io.quorate.server.peer;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.quorate.api.Envelope;
+import io.quorate.api.EnvelopeListener;
+import io.quorate.api.NodeId;
+import io.quorate.api.PeerLink;
+import io.quorate.api.ReservedGroups;
+import io.quorate.api.Transport;
+import io.quorate.kv.KvException;
+import io.quorate.server.config.NodeConfig;
+import io.quorate.server.config.Version;
+import io.quorate.server.lifecycle.NodeService;
+import io.quorate.server.lifecycle.Replicated;
+import io.quorate.server.peer.v1.NodeInfo;
+import io.quorate.server.peer.v1.NodeInfoRequest;
+import io.quorate.server.thread.Scheduler;
+import jakarta.inject.Singleton;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Polls each connected peer for its {@link NodeInfo} once a second, and answers the peers' polls.
+ * All its state belongs to the scheduler.
+ *
+ * <p>Invariant: a response counts only if its request was sent over the present connection, and
+ * after that of the last response that counted. So a delayed or duplicated message never brings
+ * back an old clock reading, or the features of a build that the peer no longer runs.
+ */
+@Singleton
+@Replicated
+public final class PeerExchange implements NodeService {
+    private static final Logger LOG = LoggerFactory.getLogger(PeerExchange.class);
+
+    private static final long PERIOD_MILLIS = 1_000;
+
+    /** The period while a peer is down or has just connected. Calls of programs wait for those. */
+    private static final long SHORT_PERIOD_MILLIS = 200;
+
+    /** The number of short periods after which a silent peer is polled at the normal period. */
+    private static final int SHORT_POLLS_MAX = 10;
+
+    /** The polls over one connection to a peer. */
+    private static final class Polls {
+        final long connection;
+        long acceptedId;
+        long sentId;
+        long sentNanos;
+        int sent;
+        boolean answered;
+
+        Polls(long connection, long lastId) {
+            this.connection = connection;
+            this.acceptedId = lastId;
+            this.sentId = lastId;
+        }
+
+        boolean isNew() {
+            return !answered && sent < SHORT_POLLS_MAX;
+        }
+    }
+
+    private final Transport transport;
+    private final PeerSender sender;
+    private final PeerDirectory directory;
+    private final LegacyExchange legacy;
+    private final List<NodeInfoPart> parts;
+    private final Scheduler scheduler;
+    private final Map<NodeId, Polls> polls = new HashMap<>();
+    private long lastId;
+
+    public PeerExchange(
+            NodeConfig config,
+            Transport transport,
+            PeerDirectory directory,
+            LegacyExchange legacy,
+            List<NodeInfoPart> parts,
+            Scheduler scheduler) {
+        this.transport = transport;
+        this.sender = new PeerSender(config, transport);
+        this.directory = directory;
+        this.legacy = legacy;
+        this.parts = parts;
+        this.scheduler = scheduler;
+        // Apart from the IDs of an earlier boot, whose responses may still be in flight.
+        this.lastId = scheduler.wallMillis() << 10;
+        transport.listen(
+                ReservedGroups.NODE_INFO,
+                EnvelopeListener.prompt(
+                        (channel, envelope) -> scheduler.after(0, () -> receive(envelope))));
+    }
+
+    @Override
+    public void start() {
+        scheduler.after(0, this::pollAll);
+    }
+
+    private void pollAll() {
+        boolean settled = false;
+        try {
+            List<PeerLink> links = transport.links();
+            polls.keySet().retainAll(links.stream().map(PeerLink::peer).toList());
+            links.forEach(this::poll);
+            settled = links.stream().allMatch(link -> link.connected() && !pollsOf(link).isNew());
+        } finally {
+            scheduler.after(settled ? PERIOD_MILLIS : SHORT_PERIOD_MILLIS, this::pollAll);
+        }
+    }
+
+    private void poll(PeerLink link) {
+        if (!link.connected()) {
+            legacy.disconnected(link.peer());
+            return;
+        }
+        Polls peer = pollsOf(link);
+        long sinceMillis = TimeUnit.NANOSECONDS.toMillis(scheduler.nanoTime() - peer.sentNanos);
+        if (peer.isNew() || sinceMillis >= PERIOD_MILLIS - SHORT_PERIOD_MILLIS / 2) {
+            if (!peer.answered && peer.sent > 0) {
+                legacy.poll(link);
+            }
+            request(link.peer(), peer);
+        }
+    }
+
+    private Polls pollsOf(PeerLink link) {
+        Polls peer = polls.get(link.peer());
+        if (peer == null || peer.connection != link.connects()) {
+            if (peer != null) {
+                directory.forgetFeatures(link.peer());
+            }
+            peer = new Polls(link.connects(), lastId);
+            polls.put(link.peer(), peer);
+        }
+        return peer;
+    }
+
+    private void request(NodeId to, Polls peer) {
+        peer.sent++;
+        peer.sentId = ++lastId;
+        peer.sentNanos = scheduler.nanoTime();
+        sender.send(
+                ReservedGroups.NODE_INFO,
+                to,
+                PeerSender.REQUEST,
+                NodeInfoRequest.newBuilder().setId(lastId).build().toByteArray());
+    }
+
+    private void receive(Envelope envelope) {
+        ByteBuffer payload = envelope.payload().asByteBuffer();
+        try {
+            if (envelope.kind() == PeerSender.REQUEST) {
+                respond(envelope.from(), NodeInfoRequest.parseFrom(payload));
+            } else if (envelope.kind() == PeerSender.RESPONSE) {
+                accept(envelope.from(), NodeInfo.parseFrom(payload));
+            }
+        } catch (InvalidProtocolBufferException | KvException e) {
+            LOG.warn("node {} sent an unreadable description: {}", envelope.from(), e.getMessage());
+        }
+    }
+
+    private void respond(NodeId peer, NodeInfoRequest request) {
+        NodeInfo.Builder info =
+                NodeInfo.newBuilder()
+                        .setRequestId(request.getId())
+                        .setBuild(Version.TEXT)
+                        .setFeatures(directory.ownFeatures().toMessage())
+                        .setClockMillis(scheduler.wallMillis())
+                        .setClientAddress(directory.clientAddress(sender.config().self()));
+        parts.forEach(part -> part.addTo(info));
+        sender.send(
+                ReservedGroups.NODE_INFO, peer, PeerSender.RESPONSE, info.build().toByteArray());
+        // A peer that has just restarted is polled at once, not at the end of the period.
+        for (PeerLink link : transport.links()) {
+            if (link.peer().equals(peer) && link.connected() && pollsOf(link).sent == 0) {
+                poll(link);
+            }
+        }
+    }
+
+    private void accept(NodeId from, NodeInfo info) {
+        Polls peer = polls.get(from);
+        if (peer != null
+                && info.getRequestId() > peer.acceptedId
+                && info.getRequestId() <= peer.sentId) {
+            directory.record(from, peer.connection, info);
+            peer.acceptedId = info.getRequestId();
+            peer.answered = true;
+            legacy.superseded(from);
+        }
+    }
+}

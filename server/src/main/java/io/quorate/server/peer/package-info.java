@@ -1,0 +1,8 @@
+/**
+ * What a node knows about its peers, the one message from which it learns that, and its connections
+ * to their client ports.
+ */
+@NullMarked
+package io.quorate.server.peer;
+
+import org.jspecify.annotations.NullMarked;

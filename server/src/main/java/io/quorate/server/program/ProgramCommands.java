@@ -1,0 +1,97 @@
+package io.quorate.server.program;
+
+import io.quorate.api.ConsensusEngine;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.EngineStatus;
+import io.quorate.api.NodeId;
+import io.quorate.kv.KvCommand;
+import io.quorate.kv.KvLimits;
+import io.quorate.kv.ProgramCall;
+import io.quorate.kv.ProgramId;
+import io.quorate.kv.ProgramMissingException;
+import io.quorate.server.clock.Clocks;
+import io.quorate.server.config.NodeConfig;
+import io.quorate.server.thread.Scheduler;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Turns a client's call of a program into a command.
+ *
+ * <p>Invariant: a call is proposed only in a version that every member can apply.
+ */
+@Singleton
+public final class ProgramCommands {
+    /** How long a call waits for the first reports of members and clocks. */
+    private static final Duration REPORT_TIMEOUT = Duration.ofMillis(1_500);
+
+    private static final long RETRY_MILLIS = 50;
+
+    private final KvLimits limits;
+    private final ConsensusEngine engine;
+    private final MemberPrograms members;
+    private final Clocks clocks;
+    private final Scheduler scheduler;
+
+    public ProgramCommands(
+            NodeConfig config,
+            ConsensusEngine engine,
+            MemberPrograms members,
+            Clocks clocks,
+            Scheduler scheduler) {
+        this.limits = config.kvLimits();
+        this.engine = engine;
+        this.members = members;
+        this.clocks = clocks;
+        this.scheduler = scheduler;
+    }
+
+    /**
+     * The command for a call.
+     *
+     * @return completes exceptionally with {@link ProgramMissingException} if a member may lack the
+     *     program, or with a {@link io.quorate.api.ConsensusException} if the call can be retried
+     */
+    public CompletionStage<KvCommand.Run> of(ProgramCall call) {
+        return attempt(call, scheduler.nanoTime());
+    }
+
+    private CompletionStage<KvCommand.Run> attempt(ProgramCall call, long startNanos) {
+        EngineStatus status = engine.status();
+        if (!status.leading()) {
+            return CompletableFuture.failedStage(refusalOfFollower(call, status));
+        }
+        List<NodeId> ids = MemberPrograms.idsOf(status);
+        Optional<ProgramId> program = members.common(call.program(), ids);
+        if (program.isPresent() && !clocks.awaitsComparison()) {
+            return CompletableFuture.completedFuture(
+                    new KvCommand.Run(program.get(), call.arguments(), limits, ids));
+        }
+        boolean mayChange = program.isPresent() || !members.haveAllReported(ids);
+        if (mayChange && scheduler.nanoTime() - startNanos < REPORT_TIMEOUT.toNanos()) {
+            return CompletableFuture.completedFuture(call)
+                    .thenComposeAsync(
+                            same -> attempt(same, startNanos),
+                            retry -> scheduler.after(RETRY_MILLIS, retry));
+        }
+        return CompletableFuture.failedStage(
+                program.isPresent()
+                        ? new ConsensusError.Timeout(REPORT_TIMEOUT).asException()
+                        : new ProgramMissingException(members.problem(call.program(), ids)));
+    }
+
+    /**
+     * A leader without programs could not explain why it refuses the call, so the follower does.
+     */
+    private RuntimeException refusalOfFollower(ProgramCall call, EngineStatus status) {
+        Optional<NodeId> old = status.leader().filter(members::runsOldBuild);
+        return old.isPresent()
+                ? new ProgramMissingException(members.problem(call.program(), List.of(old.get())))
+                : new ConsensusError.NotLeader(status.leader().flatMap(status.membership()::member))
+                        .asException();
+    }
+}

@@ -1,0 +1,114 @@
+package io.quorate.server.repair;
+
+import io.quorate.api.ConsensusEngine;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.Transport;
+import io.quorate.kv.KvStore;
+import io.quorate.kv.v1.StatusReply;
+import io.quorate.runtime.repair.Upkeep;
+import io.quorate.server.config.NodeConfig;
+import io.quorate.server.kv.HistoryRelease;
+import io.quorate.server.kv.ReplicatedDatabase;
+import io.quorate.server.lifecycle.NodeService;
+import io.quorate.server.lifecycle.Replicated;
+import io.quorate.server.lifecycle.StopSignal;
+import io.quorate.server.observe.NodeHistory;
+import io.quorate.server.status.StatusPart;
+import jakarta.inject.Singleton;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Scrubs the files of a running node and serves the repairs of its peers, if repair is on. Stops
+ * the node at damage that only a restart can repair.
+ */
+@Singleton
+@Replicated
+final class ScrubService implements NodeService, StatusPart, Upkeep.Owner {
+    private final NodeConfig config;
+    private final NodeRepair repair;
+    private final ConsensusEngine engine;
+    private final Transport transport;
+    private final KvStore store;
+    private final ReplicatedDatabase database;
+    private final StopSignal stop;
+    private final DamageMark mark;
+    private volatile @Nullable Upkeep upkeep;
+
+    ScrubService(
+            NodeConfig config,
+            NodeRepair repair,
+            ConsensusEngine engine,
+            Transport transport,
+            KvStore store,
+            ReplicatedDatabase database,
+            StopSignal stop,
+            NodeHistory history) {
+        this.config = config;
+        this.repair = repair;
+        this.engine = engine;
+        this.transport = transport;
+        this.store = store;
+        this.database = database;
+        this.stop = stop;
+        this.mark = new DamageMark(config.dataDirectory());
+        repair.report().tell(history::repaired);
+    }
+
+    @Override
+    public void start() {
+        if (NodeRepair.isOn(config)) {
+            repair.finish();
+            upkeep = repair.files().startUpkeep(engine, transport, this);
+        }
+    }
+
+    @Override
+    public long scrubState() {
+        return store.scrub();
+    }
+
+    @Override
+    public void proposeBlank() {
+        database.execute(HistoryRelease.NO_OP, Optional.empty());
+    }
+
+    /**
+     * A leader does not transfer leadership first: its damaged log would still count in quorums.
+     */
+    @Override
+    public void withdraw(ConsensusError damage) {
+        // With this error, clients retry at another node.
+        database.refuse(new ConsensusError.Closed());
+        transport.close();
+        mark.set(damage);
+    }
+
+    @Override
+    public void repaired(String what) {
+        repair.report().repaired(what);
+    }
+
+    @Override
+    public void stop(ConsensusError damage) {
+        mark.set(damage);
+        stop.raise(damage);
+    }
+
+    @Override
+    public void stop() {
+        Upkeep running = upkeep;
+        upkeep = null;
+        if (running != null) {
+            running.close();
+            engine.status().failure().ifPresent(mark::set);
+        }
+    }
+
+    @Override
+    public void addTo(StatusReply.Builder status) {
+        Upkeep running = upkeep;
+        status.putCounters("scrubbed_bytes", running == null ? 0 : running.scrubbedBytes());
+        repair.report().addTo(status);
+    }
+}

@@ -1,0 +1,26 @@
+package io.quorate.server.status;
+
+import io.quorate.api.Member;
+import io.quorate.kv.v1.ClusterHealthReply;
+import io.quorate.kv.v1.StatusReply;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** The engine's part of the status, which differs between a member and a standalone node. */
+public interface EngineReport extends StatusPart {
+
+    /** The positions, leader, members and links: cheap enough to be sampled every second. */
+    StatusReply progress();
+
+    /**
+     * The health of the whole cluster.
+     *
+     * @param clientAddress returns the address at which a member serves clients; empty if unknown
+     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.NotLeader} if only the
+     *     leader knows it
+     */
+    ClusterHealthReply clusterHealth(Function<Member, String> clientAddress);
+
+    /** The reason why there is no leader, if too few voters are up. */
+    Optional<String> missingVoters();
+}

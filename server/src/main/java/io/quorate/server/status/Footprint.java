@@ -1,0 +1,109 @@
+package io.quorate.server.status;
+
+import io.quorate.kv.KvDatabase;
+import io.quorate.kv.v1.StatusReply;
+import io.quorate.server.thread.Readers;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.OptionalLong;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
+
+/** The size of a node: its keys, and its use of memory and disk. */
+@Singleton
+public final class Footprint implements StatusPart {
+
+    /** Contains a line such as "VmRSS: 123456 kB". Exists only on Linux. */
+    private static final Path PROCESS = Path.of("/proc/self/status");
+
+    private static final String RESIDENT = "VmRSS:";
+
+    /** The usual time between two counts of keys, for which the store reads all its files. */
+    private static final long COUNTED_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /**
+     * A small store is counted sooner after a change: there each key shows, and counts are cheap.
+     */
+    private static final long SMALL_COUNTED_NANOS = TimeUnit.MILLISECONDS.toNanos(900);
+
+    private static final long SMALL_KEYS = 1_000;
+
+    private final KvDatabase database;
+    private final Executor readers;
+    private final LongSupplier nanoTime;
+    private final long started;
+    private final AtomicBoolean counting = new AtomicBoolean();
+    private volatile long countedNanos;
+    private volatile long countedApplied;
+    private volatile OptionalLong keys = OptionalLong.empty();
+
+    @Inject
+    Footprint(KvDatabase database, Readers readers) {
+        this(database, readers.forQueries(), System::nanoTime);
+    }
+
+    Footprint(KvDatabase database, Executor readers, LongSupplier nanoTime) {
+        this.database = database;
+        this.readers = readers;
+        this.nanoTime = nanoTime;
+        this.started = nanoTime.getAsLong();
+        this.countedNanos = started - COUNTED_NANOS;
+        count(0);
+    }
+
+    @Override
+    public void addTo(StatusReply.Builder status) {
+        status.setUptimeMillis(TimeUnit.NANOSECONDS.toMillis(nanoTime.getAsLong() - started));
+        residentBytes().ifPresent(status::setMemoryBytes);
+        keys.ifPresent(status::setKeys);
+        count(status.getApplied());
+    }
+
+    /** Counts the keys for the next status: the store may answer slowly, but a status must not. */
+    public void count(long applied) {
+        boolean isUrgent = applied != countedApplied && keys.orElse(0) < SMALL_KEYS;
+        long pause = isUrgent ? SMALL_COUNTED_NANOS : COUNTED_NANOS;
+        long now = nanoTime.getAsLong();
+        if (now - countedNanos >= pause && counting.compareAndSet(false, true)) {
+            countedNanos = now;
+            countedApplied = applied;
+            try {
+                readers.execute(this::ask);
+            } catch (RejectedExecutionException stopping) {
+                counting.set(false);
+            }
+        }
+    }
+
+    private void ask() {
+        try {
+            keys = OptionalLong.of(database.statistics().size().keys());
+        } catch (RuntimeException failed) {
+            keys = OptionalLong.empty();
+        } finally {
+            counting.set(false);
+        }
+    }
+
+    private static OptionalLong residentBytes() {
+        try {
+            String text = Files.readString(PROCESS, StandardCharsets.ISO_8859_1);
+            int label = text.indexOf(RESIDENT);
+            if (label >= 0) {
+                String kibibytes =
+                        text.substring(label + RESIDENT.length(), text.indexOf("kB", label));
+                return OptionalLong.of(Long.parseLong(kibibytes.strip()) << 10);
+            }
+        } catch (IOException | RuntimeException e) {
+            // Another system, or another form of the file.
+        }
+        return OptionalLong.empty();
+    }
+}

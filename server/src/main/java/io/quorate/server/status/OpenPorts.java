@@ -1,0 +1,94 @@
+package io.quorate.server.status;
+
+import io.quorate.api.HostPort;
+import io.quorate.kv.protocol.KvFrontEnd;
+import io.quorate.kv.v1.FrontEndStatus;
+import io.quorate.kv.v1.StatusReply;
+import io.quorate.server.config.ClientProtocols;
+import io.quorate.server.config.NodeConfig;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.LongAdder;
+
+/** The ports that this node has opened, with the addresses at which they listen. Thread-safe. */
+@Singleton
+public final class OpenPorts implements StatusPart {
+
+    /** The address is kept, since a closed front end may no longer know it. */
+    private record ClientPort(KvFrontEnd frontEnd, String address, LongAdder calls) {}
+
+    private final NodeConfig config;
+    private final Map<String, ClientPort> byProtocol = new ConcurrentSkipListMap<>();
+    private volatile Optional<String> http = Optional.empty();
+
+    OpenPorts(NodeConfig config) {
+        this.config = config;
+    }
+
+    /** Registers a front end, with the counter of its calls. */
+    public void add(String protocol, KvFrontEnd frontEnd, LongAdder calls) {
+        byProtocol.put(protocol, new ClientPort(frontEnd, frontEnd.address(), calls));
+    }
+
+    public void setHttpAddress(String address) {
+        http = Optional.of(address);
+    }
+
+    public List<KvFrontEnd> frontEnds() {
+        return byProtocol.values().stream().map(ClientPort::frontEnd).toList();
+    }
+
+    /** The address of a protocol's front end, {@code host:port}; empty if it has none. */
+    public Optional<String> clientAddress(String protocol) {
+        return Optional.ofNullable(byProtocol.get(protocol)).map(ClientPort::address);
+    }
+
+    /** The address of the main protocol's front end; the configured one until it is open. */
+    public String clientAddress() {
+        return clientAddress(ClientProtocols.MAIN).orElse(config.clientAddress());
+    }
+
+    /** The address of the HTTP pages, {@code host:port}; empty if there are none. */
+    public Optional<String> httpAddress() {
+        return http;
+    }
+
+    /**
+     * The address at which other machines reach a port. A wildcard host is replaced by the host of
+     * this node's peer address.
+     */
+    public String advertised(String listening) {
+        Optional<HostPort> wildcard =
+                HostPort.findLenient(listening)
+                        .filter(at -> at.host().matches("0\\.0\\.0\\.0|[0:]+"));
+        Optional<String> host =
+                config.members().stream()
+                        .filter(member -> member.id().equals(config.self()))
+                        .flatMap(member -> HostPort.findLenient(member.address()).stream())
+                        .map(HostPort::host)
+                        .findFirst();
+        return wildcard.flatMap(at -> host.map(name -> new HostPort(name, at.port()).toString()))
+                .orElse(listening);
+    }
+
+    @Override
+    public void addTo(StatusReply.Builder status) {
+        byProtocol.forEach(
+                (protocol, port) -> {
+                    FrontEndStatus.Builder frontEnd =
+                            status.addFrontEndsBuilder()
+                                    .setProtocol(protocol)
+                                    .setAddress(port.address())
+                                    .setTls(config.clients().tls().isPresent())
+                                    .setCalls(port.calls().sum());
+                    port.frontEnd().openConnections().ifPresent(frontEnd::setConnections);
+                });
+        http.ifPresent(
+                address ->
+                        status.setPage(
+                                (config.httpTls() ? "https://" : "http://") + advertised(address)));
+    }
+}

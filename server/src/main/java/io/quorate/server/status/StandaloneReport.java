@@ -1,0 +1,54 @@
+package io.quorate.server.status;
+
+import io.micronaut.core.annotation.Order;
+import io.micronaut.core.order.Ordered;
+import io.quorate.api.ConsensusEngine;
+import io.quorate.api.EngineStatus;
+import io.quorate.api.Member;
+import io.quorate.kv.v1.ClusterHealthReply;
+import io.quorate.kv.v1.StatusReply;
+import io.quorate.server.lifecycle.Standalone;
+import jakarta.inject.Singleton;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Reports the engine of a standalone node, which shows no members and no consensus. */
+@Singleton
+@Standalone
+@Order(Ordered.HIGHEST_PRECEDENCE)
+final class StandaloneReport implements EngineReport {
+    private final ConsensusEngine engine;
+
+    StandaloneReport(ConsensusEngine engine) {
+        this.engine = engine;
+    }
+
+    @Override
+    public void addTo(StatusReply.Builder status) {
+        EngineStatus own = engine.status();
+        status.mergeFrom(progress())
+                .setHealth(own.health().name().toLowerCase(Locale.ROOT))
+                .setRole(own.role())
+                .setExplanation(engine.explain());
+    }
+
+    @Override
+    public StatusReply progress() {
+        return MemberReport.positions(engine.status()).build();
+    }
+
+    @Override
+    public ClusterHealthReply clusterHealth(Function<Member, String> clientAddress) {
+        EngineStatus own = engine.status();
+        return ClusterHealth.standalone(
+                own.node(),
+                clientAddress.apply(own.membership().members().get(0)),
+                own.failure().isPresent());
+    }
+
+    @Override
+    public Optional<String> missingVoters() {
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,63 @@
+package io.quorate.server.disk;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.api.ConsensusError;
+import io.quorate.api.NodeId;
+import io.quorate.server.disk.DiskFullPolicy.Disk;
+import io.quorate.server.disk.DiskFullPolicy.Voter;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class DiskFullPolicyTest {
+
+    /** What node 1 does as the leader of voters with these disks; the last is furthest. */
+    private static DiskFullPolicy led(Disk... disks) {
+        List<Voter> voters = new ArrayList<>();
+        for (Disk disk : disks) {
+            voters.add(new Voter(NodeId.of(voters.size() + 1), disk));
+        }
+        return DiskFullPolicy.of(NodeId.of(1), voters, NodeId::value);
+    }
+
+    private static void assertTaken(DiskFullPolicy writers) {
+        assertThat(writers.refusal()).isEmpty();
+        assertThat(writers.successor()).isEmpty();
+    }
+
+    @Test
+    void aMajorityWithRoomIsEnough() {
+        assertTaken(led(Disk.ROOM, Disk.ROOM, Disk.ROOM));
+        assertTaken(led(Disk.ROOM, Disk.FULL, Disk.ROOM));
+        assertTaken(led(Disk.ROOM));
+    }
+
+    @Test
+    void aNodeThatDoesNotAnswerIsNotFull() {
+        assertTaken(led(Disk.ROOM, Disk.UNKNOWN, Disk.UNKNOWN));
+        assertTaken(led(Disk.ROOM, Disk.UNKNOWN, Disk.FULL));
+    }
+
+    @Test
+    void writesAreRefusedIfNoMajorityCanKeepThem() {
+        DiskFullPolicy writers = led(Disk.ROOM, Disk.FULL, Disk.FULL);
+        assertThat(writers.successor()).isEmpty();
+        assertThat(writers.refusal())
+                .get()
+                .isInstanceOfSatisfying(
+                        ConsensusError.DiskFull.class,
+                        full -> assertThat(full.message()).contains("nodes 2, 3 have no room"));
+        assertThat(led(Disk.FULL, Disk.FULL, Disk.FULL).refusal()).isPresent();
+        assertThat(led(Disk.FULL).refusal()).isPresent();
+    }
+
+    @Test
+    void aFullLeaderLetsTheNodeLeadThatHasRoomAndMostOfTheLog() {
+        DiskFullPolicy writers = led(Disk.FULL, Disk.ROOM, Disk.ROOM);
+        assertThat(writers.refusal()).isEmpty();
+        assertThat(writers.successor()).contains(NodeId.of(3));
+        assertThat(led(Disk.FULL, Disk.ROOM, Disk.UNKNOWN).successor()).contains(NodeId.of(2));
+        assertThat(led(Disk.FULL, Disk.UNKNOWN, Disk.UNKNOWN).refusal()).isPresent();
+    }
+}

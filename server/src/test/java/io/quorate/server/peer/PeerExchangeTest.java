@@ -1,0 +1,196 @@
+package io.quorate.server.peer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.quorate.api.Bytes;
+import io.quorate.api.Envelope;
+import io.quorate.api.Member;
+import io.quorate.api.NodeId;
+import io.quorate.api.ReservedGroups;
+import io.quorate.kv.ProgramId;
+import io.quorate.kv.v1.ProgramStatus;
+import io.quorate.kv.v1.StatusReply;
+import io.quorate.server.peer.v1.NodeInfo;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class PeerExchangeTest {
+    private static final NodeId ONE = NodeId.of(1);
+    private static final NodeId TWO = NodeId.of(2);
+    private static final List<NodeId> BOTH = List.of(ONE, TWO);
+    private static final ProgramId FEATURE = new ProgramId("p", 1);
+
+    private TestPeers peers;
+    private PeerDirectory directory;
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws IOException {
+        peers = new TestPeers(folder);
+        directory = peers.start(1, 0, FEATURE).directory();
+    }
+
+    @Test
+    void membersReportTheAddressesThatTheConfigLacks() {
+        PeerDirectory second = peers.start(2, 0).directory();
+        List<Member> members = peers.config(1).members();
+        assertThat(members).extracting(directory::clientAddress).containsExactly("", "", "db3:9");
+        directory.setOwnClientAddress("db1:5");
+        second.setOwnClientAddress("10.0.0.2:7");
+        peers.advance(100);
+        assertThat(List.of(directory, second))
+                .allSatisfy(
+                        each ->
+                                assertThat(members)
+                                        .extracting(each::clientAddress)
+                                        .containsExactly("db1:5", "10.0.0.2:7", "db3:9"));
+
+        second.setOwnClientAddress("x");
+        peers.advance(2_000);
+        assertThat(directory.clientAddress(members.get(1))).isEqualTo("10.0.0.2:7");
+    }
+
+    @Test
+    void featureIsSupportedOnlyWhileEveryMemberRunsWithIt() {
+        assertThat(directory.allSupport(FEATURE, BOTH)).isFalse();
+        peers.start(2, 0, FEATURE);
+        peers.advance(300);
+        assertThat(directory.allSupport(FEATURE, BOTH)).isTrue();
+
+        peers.stop(2);
+        assertThat(directory.allSupport(FEATURE, BOTH)).as("down").isFalse();
+        peers.start(2, 0);
+        assertThat(directory.allSupport(FEATURE, BOTH)).as("back, and not polled yet").isFalse();
+        peers.advance(2_000);
+        assertThat(directory.allSupport(FEATURE, BOTH)).as("back with another build").isFalse();
+    }
+
+    @Test
+    void responseOfAnEarlierBootIsIgnored() {
+        peers.start(2, 0, FEATURE);
+        peers.lost = envelope -> envelope.kind() == PeerSender.RESPONSE;
+        peers.advance(300);
+        List<Envelope> delayed =
+                peers.sent.stream()
+                        .filter(envelope -> envelope.group() == ReservedGroups.NODE_INFO)
+                        .toList();
+        peers.startSilent(2, 0);
+        peers.advance(1_000);
+        delayed.forEach(peers::deliver);
+        peers.advance(10);
+
+        assertThat(directory.features(TWO)).isEmpty();
+    }
+
+    @Test
+    void replayedResponseDoesNotSetAClockBack() {
+        List<Long> readings = new ArrayList<>();
+        directory.onClock((peer, millis) -> readings.add(millis));
+        peers.start(2, 0);
+        peers.advance(3_500);
+        List.copyOf(peers.sent).forEach(peers::deliver);
+        peers.advance(100);
+
+        assertThat(readings).hasSizeGreaterThan(2).isSorted();
+    }
+
+    @Test
+    void upgradedNodesExchangeOneKindOfMessageOnceASecond() {
+        peers.start(2, 0);
+        peers.advance(1_000);
+        peers.sent.clear();
+        peers.advance(10_000);
+
+        assertThat(peers.sent)
+                .hasSize(2 * 2 * 10)
+                .allMatch(envelope -> envelope.group() == ReservedGroups.NODE_INFO);
+    }
+
+    @Test
+    void diskAndDigestsOfASilentPeerBecomeUnknown() {
+        directory.record(
+                TWO,
+                1,
+                NodeInfo.newBuilder()
+                        .setDiskFull(true)
+                        .putDigests(10, ByteString.copyFromUtf8("d"))
+                        .build());
+        assertThat(directory.isDiskFull(TWO)).contains(true);
+        assertThat(directory.digest(TWO, 10)).contains(Bytes.utf8("d"));
+
+        peers.advance(3_000);
+        assertThat(directory.isDiskFull(TWO)).isEmpty();
+        assertThat(directory.digest(TWO, 10)).isEmpty();
+    }
+
+    @Test
+    void unreadableMessagesChangeNothing() {
+        peers.start(2, 0, FEATURE);
+        peers.advance(300);
+        for (int group : List.of(1, 2, 8, 9)) {
+            for (int kind = 0; kind < 3; kind++) {
+                peers.deliver(fromTwo(group, kind, "ff"));
+            }
+        }
+        peers.advance(10);
+        assertThat(directory.allSupport(FEATURE, BOTH)).isTrue();
+    }
+
+    /** The bytes are those that the release before {@link NodeInfo} sends and expects. */
+    @Test
+    void nodeOfTheLastReleaseIsAskedAndAnsweredInItsOwnMessages() {
+        String programs =
+                HexFormat.of()
+                        .formatHex(
+                                StatusReply.newBuilder()
+                                        .addPrograms(
+                                                ProgramStatus.newBuilder()
+                                                        .setName("p")
+                                                        .setVersion(1)
+                                                        .setJar("p.jar"))
+                                        .build()
+                                        .toByteArray());
+        Map<Integer, String> payloads = Map.of(1, "683a37", 2, "0000000000000009", 8, programs);
+        List<Long> readings = new ArrayList<>();
+        directory.onClock((peer, millis) -> readings.add(millis));
+        directory.setOwnClientAddress("h:7");
+        peers.startSilent(2, 0);
+        peers.advance(500);
+        assertThat(peers.sent).extracting(Envelope::group).contains(1, 2, 8);
+
+        peers.sent.clear();
+        payloads.forEach((group, payload) -> peers.deliver(fromTwo(group, 0, payload)));
+        peers.advance(10);
+
+        assertThat(directory.clientAddress(TWO)).isEqualTo("h:7");
+        assertThat(readings).containsExactly(9L);
+        assertThat(directory.allSupport(FEATURE, BOTH)).isTrue();
+        assertThat(
+                        peers.sent.stream()
+                                .filter(envelope -> envelope.kind() == 1)
+                                .collect(
+                                        Collectors.toMap(
+                                                Envelope::group,
+                                                envelope -> envelope.payload().toHex())))
+                .isEqualTo(Map.of(1, "683a37", 2, "00000000000001f4", 8, programs));
+    }
+
+    private Envelope fromTwo(int group, int kind, String hex) {
+        return new Envelope(
+                peers.config(1).cluster(),
+                group,
+                0,
+                TWO,
+                ONE,
+                kind,
+                Bytes.wrap(HexFormat.of().parseHex(hex)));
+    }
+}
