@@ -4,6 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -87,6 +88,18 @@ public final class DirectoryLock implements Closeable {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ);
                 FileLock lock = channel.tryLock(0, Long.MAX_VALUE, true)) {
             return lock == null;
+        } catch (OverlappingFileLockException e) {
+            return true;
+        }
+    }
+
+    /**
+     * Whether something else than {@link #acquire} in this process holds the lock of a directory.
+     */
+    public static boolean isTakenByAnotherProcess(Path path) throws IOException {
+        Path directory = path.toRealPath();
+        synchronized (IN_USE) {
+            return !IN_USE.contains(directory) && isTaken(directory);
         }
     }
 

@@ -2,12 +2,15 @@ package io.quorate.server.node;
 
 import io.quorate.api.ConsensusError;
 import io.quorate.api.Member;
+import io.quorate.api.support.DirectoryLock;
 import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.NodeConfig;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The advice for a node whose files are damaged, lost or wrong: commands that can be run as they
@@ -57,18 +60,27 @@ public final class Cure {
                 + "; if it is the only node, restore a backup instead";
     }
 
-    /** The advice for a process without permission for the files, which are undamaged. */
+    /** The advice for undamaged files that this process cannot open. */
     private Optional<String> access(String detail) {
-        if (detail.contains("AccessDeniedException")) {
+        if (detail.contains(AccessDeniedException.class.getSimpleName())) {
             return Optional.of(
                     "give its files to the user who runs the node: sudo chown -R "
                             + System.getProperty("user.name")
                             + " "
                             + config.dataDirectory());
         }
-        return detail.contains("in use by another process")
+        return Stream.of(NodeConfig.CONSENSUS_FOLDER, NodeConfig.STORE_FOLDER)
+                        .anyMatch(this::isLocked)
                 ? Optional.of("node " + config.self() + " runs already: stop it first")
                 : Optional.empty();
+    }
+
+    private boolean isLocked(String folder) {
+        try {
+            return DirectoryLock.isTakenByAnotherProcess(config.dataDirectory().resolve(folder));
+        } catch (IOException absent) {
+            return false;
+        }
     }
 
     /** The error and the advice. */

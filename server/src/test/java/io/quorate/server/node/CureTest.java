@@ -5,13 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.NodeId;
+import io.quorate.api.support.DirectoryLock;
 import io.quorate.server.config.Config;
 import io.quorate.server.config.ConfigReader;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.NodeConfigs;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -64,5 +67,24 @@ class CureTest {
         NodeConfig config = config(1);
         assertThat(new Cure(config, SERVE).of(damageIn(config, "kv")).orElseThrow())
                 .contains("quorate cluster restore FILE");
+    }
+
+    @Test
+    void nodeWhoseFolderIsLockedElsewhereRunsAlready() throws IOException {
+        NodeConfig config = config(3);
+        Path log =
+                Files.createDirectories(
+                        config.dataDirectory().resolve(NodeConfig.CONSENSUS_FOLDER));
+        Cure advice = new Cure(config, SERVE);
+        ConsensusError failure = new ConsensusError.StorageFailed("any text");
+
+        DirectoryLock own = DirectoryLock.acquire(log);
+        assertThat(advice.of(failure)).isEmpty();
+        own.close();
+        try (FileChannel other =
+                FileChannel.open(log.resolve(DirectoryLock.NAME), StandardOpenOption.WRITE)) {
+            other.lock();
+            assertThat(advice.of(failure)).contains("node 2 runs already: stop it first");
+        }
     }
 }
