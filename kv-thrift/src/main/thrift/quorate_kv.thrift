@@ -1,7 +1,8 @@
-// The protocol between clients and nodes of the key-value server, for Thrift: framed (each message is
-// preceded by its length in four bytes, the highest first), in the compact or the binary protocol.
-// Structs are the messages of quorate_kv.proto, with the same fields and numbers; numbers that are
-// unsigned there are signed here, and names that languages reserve end with _. More is said there.
+// The protocol between clients and nodes of the key-value server, for Thrift. It uses framed
+// transport (each message is preceded by its length as a big-endian 32-bit integer), with the
+// compact or the binary protocol. The structs are the messages of quorate_kv.proto, with the same
+// fields and numbers. Unsigned integers are signed here, and names that some languages reserve end
+// with _. That file has more documentation.
 namespace java io.quorate.kv.thrift.v1
 namespace py quorate_kv
 namespace go quorate_kv
@@ -10,21 +11,21 @@ namespace js quorate_kv
 enum FreshnessKind {
   // Sees every write that was acknowledged before the read began.
   LINEARIZABLE = 0
-  // The same, under a lease of the leader.
+  // Linearizable, using the leader's read lease instead of a round trip.
   LEASE = 1
-  // The same, asked of a quorum.
+  // Linearizable, confirmed by a quorum instead of the leader.
   QUORUM = 2
-  // The state that this node has applied, if it heard of the leader recently enough.
+  // Reads this node's applied state, if its last contact with the leader is recent enough.
   STALE = 3
 }
 
 enum MutationKind {
   PUT = 0
   DELETE = 1
-  // The last 10 bytes of the key become the versionstamp: the version in 8 bytes, the number of
-  // the mutation in 2, from 0, both with the highest byte first.
+  // The last 10 bytes of the key are replaced by the versionstamp: the commit version in 8 bytes,
+  // then the mutation's index (from 0) in 2 bytes, both big-endian.
   PUT_STAMPED_KEY = 2
-  // The same for the value.
+  // Like PUT_STAMPED_KEY, but the versionstamp replaces the last 10 bytes of the value.
   PUT_STAMPED_VALUE = 3
   DELETE_RANGE = 4
 }
@@ -50,15 +51,15 @@ enum SetFaultRequestOperation {
 // How fresh a read must be.
 struct Freshness {
   1: FreshnessKind kind
-  // For STALE: how long ago the node may last have heard of the leader.
+  // For STALE: the maximum time since the node's last contact with the leader.
   2: i64 staleness_millis
 }
 
 struct SessionCall {
   1: i64 session
-  // The command's number in the session, from 1 up.
+  // The command's sequence number in the session, starting at 1.
   2: i64 sequence
-  // The client has the outcomes of all commands up to here.
+  // The client has received the outcomes of all commands up to this sequence number.
   3: i64 acknowledged
 }
 
@@ -74,7 +75,7 @@ struct EndSession {
 struct KeyRange {
   1: string column_family
   2: binary begin_
-  // The smallest key after the range; absent for no end.
+  // The exclusive end of the range; absent for no end.
   3: optional binary end_
 }
 
@@ -83,16 +84,17 @@ struct Mutation {
   2: string column_family
   3: binary key
   4: binary value
-  // For DELETE_RANGE: the smallest key after the range; absent for no end.
+  // For DELETE_RANGE: the exclusive end of the range; absent for no end.
   5: optional binary end_
 }
 
-// Several changes at once, if nobody has written to what was read.
+// Applies several mutations atomically, unless a range in reads was written after read_version.
 struct Commit {
   // The version at which the reads were made.
   1: optional i64 read_version
   2: list<KeyRange> reads
-  // Ranges that count as written for the reads of others, beside the keys of the mutations.
+  // Ranges that conflict with the reads of other transactions as if they were written, in addition
+  // to the mutated keys.
   3: list<KeyRange> write_conflicts
   4: list<Mutation> mutations
 }
@@ -149,8 +151,8 @@ struct WriteRequest {
   7: optional EndSession end_session
   9: optional ProgramCall program_call
   10: optional ExpiringPut expiring_put
-  // Marks the write as a command of a session: if it comes again with the same mark, it is not done
-  // again.
+  // Makes the write part of a session. A repeated write with the same session and sequence number
+  // takes effect only once.
   8: optional SessionCall session
 }
 
@@ -186,10 +188,10 @@ struct RangeRequest {
   1: string column_family
   // The smallest key of the range; empty to begin at the first key.
   2: binary begin_
-  // The smallest key after the range; absent for no end.
+  // The exclusive end of the range; absent for no end.
   3: optional binary end_
-  // The most entries to return. One reply has no more than 10,000, and 1,000 for 0; a stream has
-  // all of them, and no limit for 0.
+  // The maximum number of entries. Range returns at most 10,000, and 1,000 if the limit is 0.
+  // RangeStream has no cap, and returns all entries if the limit is 0.
   4: i32 limit
   5: bool reverse
   6: bool keys_only
@@ -238,9 +240,8 @@ struct Change {
 
 struct WatchReply {
   1: list<Change> changes
-  // All changes up to this version have been sent; a watch that continues elsewhere begins one
-  // above. A reply without changes comes about once a second, so that the client knows that the
-  // node is alive.
+  // All changes up to this version have been sent; to resume the watch, start at the next version.
+  // A reply without changes is sent about once a second, as a heartbeat.
   2: i64 through_version
 }
 
@@ -255,12 +256,12 @@ struct StatisticsReply {
   4: i64 history_bytes
   5: i64 conflict_segments
   6: i64 sessions
-  // The group's time, in milliseconds since 1970.
+  // The cluster's replicated time, in milliseconds since the Unix epoch.
   7: i64 time_millis
   // Estimates: the number of keys, and the bytes that keys and values take in the store.
   8: i64 keys
   9: i64 bytes
-  // Transactions since the node opened its store.
+  // Transactions committed since the node opened its store.
   10: i64 committed
   // Transactions that were refused because their reads were outdated or too old.
   11: i64 aborted
@@ -273,15 +274,16 @@ struct MemberHealth {
   1: i32 node
   2: string client_address
   3: bool votes
-  // Whether the leader has heard of the member lately.
+  // Whether the leader has recently received a message from the member.
   4: bool up
-  // How long ago the leader heard of the member; absent for the leader itself, and if never.
+  // The time since the leader's last contact with the member; absent for the leader itself, and if
+  // there was none.
   5: optional i64 since_contact_millis
 }
 
 struct ClusterHealthReply {
-  // healthy: all members are up; degraded: enough voters are to serve clients, a majority unless the
-  // engine has other quorums; unhealthy: fewer are.
+  // healthy: all members are up. degraded: enough voters are up to serve clients (a majority,
+  // unless the engine uses other quorums). unhealthy: too few voters are up.
   1: string health
   2: i32 leader
   3: list<MemberHealth> members
@@ -298,7 +300,7 @@ struct PingReply {
 struct StatusRequest {
   // Whether to compute a digest of the whole state.
   1: bool digest
-  // Asks for the past, too: for what came after this time, in milliseconds since 1970.
+  // Also requests the node's recent history after this time, in milliseconds since the Unix epoch.
   2: optional i64 past_after_millis
 }
 
@@ -309,7 +311,8 @@ struct MemberStatus {
   4: bool votes
   // The newest position known to be durable on the member; absent if this node does not know it.
   5: optional i64 matched
-  // How long ago this node heard of the member; absent for itself, and if never.
+  // The time since this node's last contact with the member; absent for the node itself, and if
+  // there was none.
   6: optional i64 since_contact_millis
 }
 
@@ -318,26 +321,26 @@ struct LinkStatus {
   1: i32 node
   2: string address
   3: bool connected
-  // Why it is not connected, if known.
+  // Why the link is not connected, if known.
   4: string problem
   5: i64 sent
   6: i64 sent_bytes
-  // Writes to the network that carried what was sent.
+  // The number of network writes that carried the sent messages.
   7: i64 batches
   // The size of the batches before and after compression.
   8: i64 encoded_bytes
   9: i64 wire_bytes
   10: i64 received
   11: i64 received_bytes
-  // Messages that were given up.
+  // The number of messages that were dropped without being sent.
   12: i64 dropped
   // Messages that wait to be sent.
   13: i32 queued
-  // Connections that were made.
+  // The number of connections that were established.
   14: i64 connects
-  // 0 if not yet known.
+  // The round-trip time; 0 if it has not been measured yet.
   15: i64 round_trip_nanos
-  // How long ago the connection was lost; absent while it stands, and if there was none.
+  // The time since the connection was lost; absent while it is up, and if it was never established.
   16: optional i64 lost_millis
 }
 
@@ -348,37 +351,38 @@ struct PastLag {
 
 struct PastSecond {
   1: i64 at_millis
-  // Calls of clients that it answered, by what they asked for, and those that failed.
+  // The writes and reads that the node answered in this second, and the calls that failed.
   2: i64 writes
   3: i64 reads
   4: i64 failures
-  // How long they took: half of them, and 99 of 100, no longer than this.
+  // The median and 99th percentile latencies of those calls.
   5: i64 write_p50_micros
   6: i64 write_p99_micros
   7: i64 read_p50_micros
   8: i64 read_p99_micros
   9: i64 decided
   10: i64 applied
-  // 0 if none is known.
+  // The leader's id; 0 if no leader is known.
   11: i32 leader
   12: i64 epoch
-  // On a leader: how far it knows the others to be behind.
+  // On a leader: how far each other member lags behind.
   13: list<PastLag> lags
 }
 
 struct PastEvent {
-  // Grows with each event since the node's start.
+  // Increases with each event since the node started.
   1: i64 number
   2: i64 at_millis
   3: string kind
   4: i64 epoch
   5: i64 position
-  // 0 if none is known.
+  // The leader's id; 0 if no leader is known.
   6: i32 leader
   7: string detail
 }
 
-// What a node did in the last minutes. Times are those of its clock, in milliseconds since 1970.
+// A node's metrics and events of the last minutes. Times are by its own clock, in milliseconds
+// since the Unix epoch.
 struct Past {
   1: i64 now_millis
   2: list<PastSecond> seconds
@@ -387,19 +391,19 @@ struct Past {
 
 struct FrontEndStatus {
   1: string protocol
-  // Where it listens.
+  // The listen address.
   2: string address
   3: bool tls
-  // Those that are open; absent if it does not count them.
+  // The number of open connections; absent if the front end does not count them.
   4: optional i32 connections
-  // Calls or commands since the node's start, refused ones too.
+  // The calls or commands since the node started, including refused ones.
   5: i64 calls
 }
 
 struct ProgramStatus {
   1: string name
   2: i32 version
-  // The name of its file; empty if that is no jar.
+  // The name of the program's jar file; empty if it was not loaded from a jar.
   3: string jar
 }
 
@@ -414,7 +418,7 @@ struct StatusReply {
   8: string health
   9: string role
   10: bool leading
-  // 0 if none is known.
+  // The leader's id; 0 if no leader is known.
   11: i32 leader
   12: i64 epoch
   13: i64 decided
@@ -427,43 +431,45 @@ struct StatusReply {
   19: string version
   // The links to other nodes.
   20: list<LinkStatus> links
-  // What the engine has done since the node's start, by name.
+  // The engine's counters since the node started, by name.
   30: map<string,i64> counters
   // The position of the newest snapshot; 0 if there is none.
   31: i64 snapshot_position
-  // The disk of the node's files, in bytes; 0 if it has none.
+  // The size and the free space of the node's disk, in bytes; 0 if the node stores no files.
   32: i64 disk_size
   33: i64 disk_free
-  // Whether there is too little room on it for writes.
+  // Whether the disk is too full for writes.
   34: bool disk_full
-  // Which voters are needed, as in the engine's settings: majority, simple:e,d, grid:RxC or
-  // weighted:id=w,...; empty if not known.
+  // The quorum rule, as in the engine's settings: majority, simple:e,d, grid:RxC or
+  // weighted:id=w,...; empty if unknown.
   35: string quorum
   // How long the node has been up.
   36: optional i64 uptime_millis
-  // What its log, its snapshots and its store take on the disk.
+  // The disk space that the node's log, snapshots and store use.
   37: optional i64 data_bytes
-  // What its process takes of the machine's memory.
+  // The memory that the node's process uses.
   38: optional i64 memory_bytes
   // An estimate of the number of keys.
   39: optional i64 keys
-  // The URL of its page for people; empty if it has none.
+  // The URL of the node's status page; empty if it has none.
   40: string page
-  // Present only if the request asks for it, and the node keeps it.
+  // The node's recent history. Present only if the request asks for it, and the node records it.
   41: optional Past past
-  // How long another member is silent before this node takes it for down.
+  // How long another member may be silent before this node considers it down.
   42: optional i64 down_after_millis
-  // The number of changes of engine so far.
+  // The number of engine changes so far.
   43: i32 generation
   // The engine counts its own epochs from 0; this number is added to them.
   44: i64 epoch_offset
   // The engine of generation 0.
   45: string first_engine
-  // The step of a change of engine: asking, sealed, fetching or completing; empty for none.
+  // The current step of an engine change: asking, sealed, fetching or completing; empty if none is
+  // in progress.
   46: string engine_change
-  // The engine that the node's config names; its data may name another.
+  // The engine in the node's config. After an engine change, the running engine may differ.
   47: string configured_engine
-  // How far its clock is ahead of those of most nodes, or behind them; 0 unless it is wrong.
+  // How far the node's clock is ahead of or behind the clocks of most nodes; 0 if the offset is
+  // within tolerance.
   48: i64 clock_ahead_millis
   49: i64 clock_behind_millis
   // The programs that the node has.
@@ -477,7 +483,7 @@ struct StatusReply {
 struct SetFaultRequest {
   1: SetFaultRequestKind kind
   2: SetFaultRequestOperation on
-  // How many of a million operations the fault affects, at random; 0 ends it.
+  // How many operations per million the fault affects, chosen at random; 0 clears the fault.
   3: i32 per_million
   4: i64 duration_millis
 }
@@ -504,13 +510,13 @@ struct StateRequest {
 }
 
 struct StateReply {
-  // The position of the state, the same in each piece.
+  // The log position of the state; the same in every chunk.
   1: i64 position
-  // The next piece of it, as a snapshot.
+  // The next chunk of the state, in snapshot format.
   2: binary piece
 }
 
-// Why a call failed; travels beside the status of the call.
+// Why a call failed. gRPC sends it in a trailer, and Thrift as an exception.
 exception ErrorDetail {
   // The request is at fault: INVALID_KEY, INVALID_CF, INVALID_OPERATION, INVALID_UNSUPPORTED, and
   // other codes that begin like these. A transaction or session is no longer valid: CONFLICT,
@@ -528,9 +534,9 @@ exception ErrorDetail {
   5: string leader_client_address
 }
 
-// Each function takes the time that its caller waits, in milliseconds; 0 for no limit. Where
-// callers must identify themselves, it takes the caller's token too; a caller that has shown a
-// certificate may leave it out.
+// Each function takes the call's timeout in milliseconds (0 for none), and the caller's token. The
+// token is needed only if the node authenticates callers and the caller has presented no
+// certificate.
 service KvService {
   WriteReply write(1: WriteRequest request, 2: i64 timeout_millis, 3: string auth_token)
       throws (1: ErrorDetail failure)
@@ -540,13 +546,14 @@ service KvService {
       throws (1: ErrorDetail failure)
   RangeReply range(1: RangeRequest request, 2: i64 timeout_millis, 3: string auth_token)
       throws (1: ErrorDetail failure)
-  // A part of a long range; while there is more, continue after its last entry, at its version.
+  // Returns one page of a range. While has_more is set, call again after the page's last entry, at
+  // its version.
   RangeReply rangeStream(1: RangeRequest request, 2: i64 timeout_millis, 3: string auth_token)
       throws (1: ErrorDetail failure)
   ListColumnFamiliesReply listColumnFamilies(1: ListColumnFamiliesRequest request, 2: i64 timeout_millis, 3: string auth_token)
       throws (1: ErrorDetail failure)
-  // The changes from a version on, each once and in order: waits for changes, for a second at most.
-  // Continue above the reply's through_version.
+  // Returns the next changes from a version on, in order. Waits at most a second for changes. To
+  // continue, call again with the reply's through_version plus 1.
   WatchReply watch(1: WatchRequest request, 2: i64 timeout_millis, 3: string auth_token)
       throws (1: ErrorDetail failure)
   StatusReply status(1: StatusRequest request, 2: i64 timeout_millis, 3: string auth_token)
@@ -558,16 +565,17 @@ service KvService {
       throws (1: ErrorDetail failure)
   PingReply ping(1: PingRequest request, 2: i64 timeout_millis, 3: string auth_token)
       throws (1: ErrorDetail failure)
-  // Makes the node that is asked simulate a fault; refused unless its config allows that.
+  // Injects a fault into the node that receives the call; refused unless its config allows that.
   SetFaultReply setFault(1: SetFaultRequest request, 2: i64 timeout_millis, 3: string auth_token)
       throws (1: ErrorDetail failure)
   // The latest digests of this node's state, with their positions; for other nodes.
   DigestsReply digests(1: DigestsRequest request, 2: i64 timeout_millis, 3: string auth_token)
       throws (1: ErrorDetail failure)
-  // The first piece of the current state; nodes that are rebuilt ask for the whole over gRPC.
+  // Returns only the first chunk of the current state. Nodes that are rebuilt fetch all of it over
+  // gRPC.
   StateReply state(1: StateRequest request, 2: i64 timeout_millis, 3: string auth_token)
       throws (1: ErrorDetail failure)
-  // Runs a program that only reads, at the node that is asked.
+  // Runs a read-only program at the node that receives the call.
   QueryReply query(1: QueryRequest request, 2: i64 timeout_millis, 3: string auth_token)
       throws (1: ErrorDetail failure)
 }

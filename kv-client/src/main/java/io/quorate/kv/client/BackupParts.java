@@ -9,18 +9,16 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Hands the parts of a backup from the thread that receives them to the one that waits for them.
- */
+/** Passes the parts of a backup from the network thread to the thread that waits for them. */
 final class BackupParts implements KvSink<BackupPart> {
 
-    /** How many parts may be on their way. */
+    /** The number of parts that may be in flight or queued. */
     static final int PARTS_MAX = 8;
 
     private sealed interface Event permits Arrived, Failed {
 
         /**
-         * The part that arrived; nothing at the end.
+         * The part that arrived; empty at the end of the stream.
          *
          * @throws KvFailure if the stream failed
          */
@@ -59,16 +57,17 @@ final class BackupParts implements KvSink<BackupPart> {
     }
 
     /**
-     * Waits for the next part; nothing at the end.
+     * Waits for the next part; returns empty at the end of the stream.
      *
-     * @param onSilence called whenever nothing has come for {@code patience}; may throw
+     * @param onSilence runs each time that nothing has arrived for the timeout; it may throw to
+     *     stop the wait
      */
-    Optional<BackupPart> next(Duration patience, Runnable onSilence) {
+    Optional<BackupPart> next(Duration timeout, Runnable onSilence) {
         try {
-            Event event = events.poll(patience.toNanos(), TimeUnit.NANOSECONDS);
+            Event event = events.poll(timeout.toNanos(), TimeUnit.NANOSECONDS);
             while (event == null) {
                 onSilence.run();
-                event = events.poll(patience.toNanos(), TimeUnit.NANOSECONDS);
+                event = events.poll(timeout.toNanos(), TimeUnit.NANOSECONDS);
             }
             return event.part();
         } catch (InterruptedException e) {

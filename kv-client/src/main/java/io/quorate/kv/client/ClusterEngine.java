@@ -6,9 +6,9 @@ import java.util.Map;
 /**
  * The engine that serves a cluster.
  *
- * @param generation the number of changes of engine so far
- * @param settings the settings that the change fixed for all nodes
- * @param start its first decision comes after this position
+ * @param generation the number of engine changes so far
+ * @param settings the engine settings that the change set for all nodes
+ * @param start the log position after which this engine's entries begin
  */
 public record ClusterEngine(String name, int generation, Map<String, String> settings, long start) {
 

@@ -15,10 +15,10 @@ import java.util.TreeMap;
  * The members of a cluster, as one of its nodes sees them.
  *
  * @param node the node that answered
- * @param membership the members in force, with their version
+ * @param membership the current members, with their version
  * @param leader the leader that the node knows of
- * @param epoch the newest epoch it has seen
- * @param decided the newest position it knows to be decided
+ * @param epoch the highest epoch (term) that the node has seen
+ * @param decided the highest log position that the node knows to be committed
  * @param progress the progress of the other members, as far as this node knows it; only a leader
  *     knows all of it
  */
@@ -33,8 +33,8 @@ public record ClusterMembers(
     /**
      * The progress of another member.
      *
-     * @param matched the newest position known to be durable there; -1 if unknown
-     * @param sinceContactMillis how long ago it was last heard of; -1 if never
+     * @param matched the highest log position known to be durable on the member; -1 if unknown
+     * @param sinceContactMillis the time since the member's last message; -1 if there was none
      */
     public record Progress(long matched, long sinceContactMillis) {}
 
@@ -42,7 +42,7 @@ public record ClusterMembers(
         progress = Collections.unmodifiableMap(new TreeMap<>(progress));
     }
 
-    /** How many positions a member lacks, if this is known. */
+    /** The number of committed log positions that a member lacks, if known. */
     public Optional<Long> lag(NodeId member) {
         return Optional.ofNullable(progress.get(member))
                 .filter(known -> known.matched() >= 0)

@@ -7,7 +7,7 @@ import java.util.List;
  * A committed transaction.
  *
  * @param result what its body returned
- * @param version the version at which it was committed; if it wrote nothing, that of its reads
+ * @param version the version at which it was committed; its read version if it wrote nothing
  * @param generatedKeys the keys that {@link KvTransaction#putStampedKey} set, in order
  * @param generatedValues the values that {@link KvTransaction#putStampedValue} set, in order
  */

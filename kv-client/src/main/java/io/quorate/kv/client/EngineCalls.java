@@ -9,8 +9,8 @@ import io.quorate.kv.protocol.KvMethod;
 import java.util.Set;
 
 /**
- * Asks for a cluster's engine, and changes it. A request names the generation that it ends, so it
- * can be repeated when its outcome is unknown.
+ * Reads and changes a cluster's engine. A change names the generation that it replaces, so it is
+ * safe to repeat after an unknown outcome.
  */
 final class EngineCalls {
 
@@ -23,7 +23,7 @@ final class EngineCalls {
         this.calls = calls;
     }
 
-    ClusterEngine present(long deadline) {
+    ClusterEngine current(long deadline) {
         MembersReply reply =
                 calls.read(KvMethod.MEMBERS, MembersRequest.getDefaultInstance(), deadline);
         if (!reply.hasEngine()) {
@@ -38,24 +38,24 @@ final class EngineCalls {
 
     ClusterEngine change(ChangeEngineRequest.Builder wanted) {
         long deadline = calls.deadline();
-        ClusterEngine before = present(deadline);
+        ClusterEngine before = current(deadline);
         ChangeEngineRequest request = wanted.setExpectedGeneration(before.generation()).build();
         return fulfils(before, request) ? before : change(request, deadline);
     }
 
     private ClusterEngine change(ChangeEngineRequest request, long deadline) {
-        boolean mayBeDone = false;
+        boolean mayHaveTakenEffect = false;
         for (int attempt = 1; ; attempt++) {
             try {
                 return ClusterEngine.of(calls.write(KvMethod.CHANGE_ENGINE, request, deadline));
             } catch (OutcomeUnknownException e) {
-                mayBeDone = true;
+                mayHaveTakenEffect = true;
                 if (!calls.awaitRetry(attempt, deadline)) {
                     throw e;
                 }
             } catch (KvClientException e) {
                 if (!RETRIABLE.contains(e.code()) || !calls.awaitRetry(attempt, deadline)) {
-                    if (!mayBeDone) {
+                    if (!mayHaveTakenEffect) {
                         throw e;
                     }
                     return earlierOutcome(request, e, deadline);
@@ -64,12 +64,15 @@ final class EngineCalls {
         }
     }
 
-    /** The refusal of a repetition says nothing about the earlier attempt. */
+    /**
+     * Finds out from the current engine whether an earlier attempt took effect. The refusal of a
+     * retry does not show that.
+     */
     private ClusterEngine earlierOutcome(
             ChangeEngineRequest request, KvClientException refusal, long deadline) {
         ClusterEngine now;
         try {
-            now = present(deadline);
+            now = current(deadline);
         } catch (KvClientException e) {
             throw new OutcomeUnknownException(String.valueOf(e.getMessage()));
         }

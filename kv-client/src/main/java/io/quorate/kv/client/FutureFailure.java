@@ -3,7 +3,7 @@ package io.quorate.kv.client;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 
-/** The failure of a future, without the exceptions that futures wrap it in. */
+/** Unwraps the failure of a future from the exceptions that futures wrap it in. */
 final class FutureFailure {
 
     private FutureFailure() {}

@@ -9,16 +9,16 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * A set of keys as ranges.
+ * A set of keys, stored as ranges.
  *
  * <p>Invariant: the ranges of a column family neither overlap nor touch.
  */
 final class KeyRanges {
 
-    /** For each column family, the end of each range by its begin. */
+    /** For each column family, a map from the start of each range to its end. */
     private final TreeMap<String, TreeMap<Bytes, Optional<Bytes>>> families = new TreeMap<>();
 
-    /** Adds a range, joined with those that it overlaps or touches. */
+    /** Adds a range, and merges it with the ranges that it overlaps or touches. */
     void add(KeyRange range) {
         if (range.isEmpty()) {
             return;
@@ -53,7 +53,7 @@ final class KeyRanges {
         return families.isEmpty();
     }
 
-    /** Whether a key of {@code range} is among them. */
+    /** Whether the set contains any key of {@code range}. */
     boolean overlaps(KeyRange range) {
         TreeMap<Bytes, Optional<Bytes>> ranges = families.get(range.columnFamily());
         if (ranges == null || range.isEmpty()) {
@@ -66,7 +66,7 @@ final class KeyRanges {
                         || last.getValue().get().compareTo(range.begin()) > 0);
     }
 
-    /** The ranges, by column family and key. */
+    /** The ranges, ordered by column family and key. */
     List<KeyRange> list() {
         List<KeyRange> list = new ArrayList<>();
         families.forEach(

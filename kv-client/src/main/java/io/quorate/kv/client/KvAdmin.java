@@ -29,11 +29,11 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * Administers a cluster. Every method blocks, and is for one thread at a time.
+ * Administers a cluster. Every method blocks. Not thread-safe.
  *
- * <p>If a node refuses a call, it ends with a {@link KvClientException}, whose code is {@code
- * ADMIN_CLOSED} if the node's config does not allow administration from here. A call that may have
- * had an effect, and whose outcome cannot be found out, ends with an {@link
+ * <p>A call that a node refuses throws a {@link KvClientException}; its code is {@code
+ * ADMIN_CLOSED} if the node's config does not allow administration from this machine. A call that
+ * may have taken effect, and whose outcome cannot be determined, throws an {@link
  * OutcomeUnknownException}.
  */
 public final class KvAdmin implements AutoCloseable {
@@ -47,16 +47,15 @@ public final class KvAdmin implements AutoCloseable {
         this.calls = calls;
     }
 
-    /** Makes a client. Connections are made when they are needed. */
+    /** Creates a client. It connects when it is first used. */
     public static KvAdmin create(KvClientConfig config) {
         return new KvAdmin(new AdminCalls(new Calls(config)));
     }
 
     /**
-     * The same for work that has one deadline for several calls.
+     * Creates a client whose calls share one deadline.
      *
-     * @param timeLeft asked when a call begins; the call ends within that time, if it is less than
-     *     the timeout
+     * @param timeLeft evaluated when a call starts; it shortens the call's timeout if it is less
      */
     public static KvAdmin create(KvClientConfig config, Supplier<Duration> timeLeft) {
         return new KvAdmin(new AdminCalls(new Calls(config, timeLeft)));
@@ -73,18 +72,19 @@ public final class KvAdmin implements AutoCloseable {
         return ClusterMembers.of(reply);
     }
 
-    /** The members of the cluster, as one node sees them, also without a leader. */
+    /** The members of the cluster, as one node sees them. Works without a leader. */
     public ClusterMembers membersAt(String endpoint) {
         MembersRequest request = MembersRequest.newBuilder().setLocal(true).build();
         return ClusterMembers.of(calls.callNode(endpoint, KvMethod.MEMBERS, request));
     }
 
     /**
-     * Adds a member; best as a learner, which is promoted when it has caught up.
+     * Adds a member. It is safest to add a learner, and to promote it once it has caught up.
      *
-     * @param ifVersion only if the membership is at this version; absent for any
-     * @return the members after the change; unchanged if it is one already
-     * @throws IllegalArgumentException if the number or the address belongs to another member
+     * @param ifVersion makes the change only if the membership has this version; empty for any
+     *     version
+     * @return the members after the change; unchanged if the node is already a member
+     * @throws IllegalArgumentException if the id or the address belongs to another member
      */
     public ClusterMembers add(Member member, OptionalLong ifVersion) {
         return change(
@@ -119,8 +119,8 @@ public final class KvAdmin implements AutoCloseable {
     }
 
     /**
-     * Makes a member a voter. The engine first lets it catch up, for a limited time; if it is far
-     * behind, wait for it before this call.
+     * Promotes a member to a voter. The engine waits only a limited time for it to catch up, so if
+     * it is far behind, wait for it before this call.
      *
      * @throws IllegalArgumentException if there is no such member
      */
@@ -128,16 +128,16 @@ public final class KvAdmin implements AutoCloseable {
         return change(ifVersion, false, members -> withRole(members, node, Member.Role.VOTER));
     }
 
-    /** Makes a voter a learner again: it stays a member, and still gets every decision. */
+    /** Demotes a voter to a learner. It remains a member, and still receives the log. */
     public ClusterMembers demote(NodeId node, OptionalLong ifVersion) {
         return demote(node, ifVersion, false);
     }
 
     /**
-     * Makes a voter a learner again.
+     * Demotes a voter to a learner.
      *
-     * @param forced whether to do so even if too many of the other voters are down to go on without
-     *     it; otherwise this is refused
+     * @param forced whether to proceed even if too few of the remaining voters are up to form a
+     *     quorum; otherwise such a change is refused
      */
     public ClusterMembers demote(NodeId node, OptionalLong ifVersion, boolean forced) {
         return change(ifVersion, forced, members -> withRole(members, node, Member.Role.LEARNER));
@@ -151,8 +151,8 @@ public final class KvAdmin implements AutoCloseable {
     /**
      * Removes a member; does nothing if the node is not a member.
      *
-     * @param forced whether to do so even if too many of the other voters are down to go on without
-     *     it; otherwise this is refused
+     * @param forced whether to proceed even if too few of the remaining voters are up to form a
+     *     quorum; otherwise such a change is refused
      */
     public ClusterMembers remove(NodeId node, OptionalLong ifVersion, boolean forced) {
         return change(
@@ -168,8 +168,8 @@ public final class KvAdmin implements AutoCloseable {
     /**
      * Changes the addresses of a member, on all nodes.
      *
-     * @param address where its transport listens; absent if that stays
-     * @param clientAddress where it serves clients; absent if that stays
+     * @param address the new address of its transport; empty to keep the old one
+     * @param clientAddress the new address at which it serves clients; empty to keep the old one
      * @throws IllegalArgumentException if there is no such member
      */
     public ClusterMembers move(
@@ -204,9 +204,9 @@ public final class KvAdmin implements AutoCloseable {
         List<Member> changed = new ArrayList<>();
         boolean found = false;
         for (Member member : members) {
-            boolean meant = member.id().equals(node);
-            found |= meant;
-            changed.add(meant ? edit.apply(member) : member);
+            boolean matches = member.id().equals(node);
+            found |= matches;
+            changed.add(matches ? edit.apply(member) : member);
         }
         if (!found) {
             throw new IllegalArgumentException("node " + node + " is not a member");
@@ -215,16 +215,16 @@ public final class KvAdmin implements AutoCloseable {
     }
 
     /**
-     * Changes the members until they are as requested. Each attempt starts from the current members
-     * and takes effect only if they are still the same. So it never undoes another operator's
-     * change, and it can be repeated when the outcome of an attempt is unknown.
+     * Applies an edit to the membership with compare-and-set. Each attempt reads the current
+     * members, and takes effect only if they are unchanged. So it never undoes another operator's
+     * change, and is safe to repeat after an unknown outcome.
      */
     private ClusterMembers change(
             OptionalLong ifVersion, boolean forced, UnaryOperator<List<Member>> edit) {
         long deadline = calls.deadline();
-        boolean mayBeDone = false;
+        boolean mayHaveTakenEffect = false;
         for (int attempt = 1; ; attempt++) {
-            ClusterMembers now = members(deadline, mayBeDone);
+            ClusterMembers now = members(deadline, mayHaveTakenEffect);
             List<Member> wanted = edit.apply(now.membership().members());
             if (wanted.equals(now.membership().members())) {
                 return now;
@@ -235,11 +235,11 @@ public final class KvAdmin implements AutoCloseable {
                 calls.write(KvMethod.CHANGE_MEMBERS, request, deadline);
             } catch (KvClientException e) {
                 if (!RETRIABLE.contains(e.code()) || !calls.awaitRetry(attempt, deadline)) {
-                    throw inDoubt(e, mayBeDone);
+                    throw failureOfChange(e, mayHaveTakenEffect);
                 }
                 continue;
             } catch (OutcomeUnknownException e) {
-                mayBeDone = true;
+                mayHaveTakenEffect = true;
                 if (!calls.awaitRetry(attempt, deadline)) {
                     throw e;
                 }
@@ -250,20 +250,22 @@ public final class KvAdmin implements AutoCloseable {
     }
 
     /**
-     * The members.
+     * Reads the members during a change.
      *
-     * @param mayBeDone whether a change of them was sent, so that a failure leaves its outcome open
+     * @param mayHaveTakenEffect whether a change may have taken effect, so that a failure here
+     *     means an unknown outcome
      */
-    private ClusterMembers members(long deadline, boolean mayBeDone) {
+    private ClusterMembers members(long deadline, boolean mayHaveTakenEffect) {
         try {
             return members(deadline);
         } catch (KvClientException e) {
-            throw inDoubt(e, mayBeDone);
+            throw failureOfChange(e, mayHaveTakenEffect);
         }
     }
 
-    private static RuntimeException inDoubt(KvClientException failure, boolean mayBeDone) {
-        return mayBeDone
+    private static RuntimeException failureOfChange(
+            KvClientException failure, boolean mayHaveTakenEffect) {
+        return mayHaveTakenEffect
                 ? new OutcomeUnknownException(String.valueOf(failure.getMessage()))
                 : failure;
     }
@@ -276,7 +278,7 @@ public final class KvAdmin implements AutoCloseable {
                             + version
                             + ", not "
                             + ifVersion.getAsLong()
-                            + "; look at it again and repeat");
+                            + "; list the members again and retry");
         }
     }
 
@@ -298,9 +300,9 @@ public final class KvAdmin implements AutoCloseable {
     }
 
     /**
-     * Hands leadership over.
+     * Transfers leadership to another voter.
      *
-     * @param target the voter to lead; absent for the most up-to-date one
+     * @param target the voter that should lead; empty for the most up-to-date one
      * @return the new leader, if it is known
      */
     public Optional<NodeId> transferLeadership(Optional<NodeId> target) {
@@ -317,17 +319,19 @@ public final class KvAdmin implements AutoCloseable {
 
     /** The engine of the cluster, as its leader sees it. */
     public ClusterEngine engine() {
-        return new EngineCalls(calls).present(calls.deadline());
+        return new EngineCalls(calls).current(calls.deadline());
     }
 
     /**
-     * Changes the engine of the running cluster; does nothing if it runs this engine with these
-     * settings. Returns when the engine has started on the node that led. The leader waits 5 s for
-     * members that do not answer, so the client's timeout should be longer.
+     * Changes the engine of the running cluster; does nothing if it already runs this engine with
+     * these settings. Returns once the new engine has started on the former leader. The leader
+     * waits 5 s for members that do not answer, so the client's timeout should be longer.
      *
-     * @param settings settings of the engine for all nodes; each takes the others from its config
-     * @param without members that are down, and are not asked
-     * @throws KvClientException if the engine stays; the message names the node and the reason
+     * @param settings engine settings for all nodes; each node takes the remaining settings from
+     *     its config
+     * @param without members that are down, whose consent is not required
+     * @throws KvClientException if the engine was not changed; the message names the node and the
+     *     reason
      */
     public ClusterEngine changeEngine(
             String engine, Map<String, String> settings, Set<NodeId> without) {
@@ -337,7 +341,7 @@ public final class KvAdmin implements AutoCloseable {
         return new EngineCalls(calls).change(request);
     }
 
-    /** Lets the node at an endpoint take a snapshot of its state, and returns its position. */
+    /** Makes the node at an endpoint take a snapshot, and returns the snapshot's log position. */
     public long snapshotAt(String endpoint) {
         TakeSnapshotReply reply =
                 calls.callNode(
@@ -345,23 +349,23 @@ public final class KvAdmin implements AutoCloseable {
         return reply.getPosition();
     }
 
-    /** Takes the parts of a backup, in their order. */
+    /** Receives the parts of a backup, in order. */
     public interface BackupReceiver {
         /**
-         * @throws IOException ends the transfer, and {@link #backup} with it
+         * @throws IOException to abort the transfer; {@link #backup} rethrows it
          */
         void onPart(BackupPart part) throws IOException;
     }
 
     /**
-     * Lets a node send its whole state. The received data is complete only when this method
-     * returns. A node may take long to begin; the client waits as long as the node answers other
-     * calls within the timeout.
+     * Streams a node's complete state to a receiver. The data is complete only when this method
+     * returns. A node may need a long time to start sending; the client keeps waiting as long as
+     * the node answers other calls within the timeout.
      *
-     * @param local true for the state that the node has; false for one with at least everything
-     *     that was acknowledged before this call
+     * @param local true for the state that the node currently has; false for a state that includes
+     *     every write acknowledged before this call
      * @throws IOException if the receiver throws it
-     * @throws KvClientException if the node refuses, or the transfer breaks off
+     * @throws KvClientException if the node refuses, or the transfer is interrupted
      */
     public void backup(String endpoint, boolean local, BackupReceiver receiver) throws IOException {
         BackupRequest request = BackupRequest.newBuilder().setLocal(local).build();
@@ -370,7 +374,7 @@ public final class KvAdmin implements AutoCloseable {
                 calls.connection(endpoint)
                         .open(KvMethod.BACKUP, request, BackupParts.PARTS_MAX, parts);
         try {
-            // Fails if the node hangs.
+            // Throws if the node has stopped responding.
             Runnable requireAnswer = () -> membersAt(endpoint);
             Optional<BackupPart> part = parts.next(calls.timeout(), requireAnswer);
             while (part.isPresent()) {

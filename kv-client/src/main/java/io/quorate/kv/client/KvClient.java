@@ -45,21 +45,22 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * A client of the key-value server. Can be used by many threads; no method blocks but {@link
- * #close}.
+ * A client of the key-value server. Thread-safe; only {@code runNow} and {@link #close} block.
  *
- * <p>A future that completes exceptionally carries a {@link KvClientException}: the call had no
- * effect, and never will. A write can also end with an {@link
- * io.quorate.kv.OutcomeUnknownException}: it may have taken effect. The client repeats calls that
- * had no effect until the timeout, and reads in any case; it never repeats a write whose outcome is
- * unknown, since the repetition could come after, and undo, a newer write. The writes of a {@link
- * #session} are repeated also then, and are done once.
+ * <p>A future that fails with a {@link KvClientException} means that the call had no effect, and
+ * never will. A write can also fail with an {@link io.quorate.kv.OutcomeUnknownException}: it may
+ * have taken effect.
+ *
+ * <p>The client retries reads and refused writes until the timeout, as its {@link RetryPolicy}
+ * allows. It never retries a plain write with an unknown outcome, since the retry could overwrite a
+ * newer write. The writes of a {@link #session} are retried in that case too, and take effect
+ * exactly once.
  */
 public final class KvClient implements AutoCloseable {
 
     private final Calls calls;
 
-    /** For transactions and programs. */
+    /** The session that transactions and program calls use. */
     private final KvSession ownSession;
 
     private KvClient(Calls calls) {
@@ -69,29 +70,29 @@ public final class KvClient implements AutoCloseable {
     }
 
     /**
-     * Makes a client, and begins to connect to the first endpoint without waiting for it. Further
-     * connections are made when they are needed. The first client of a process loads the protocol's
-     * library here, which takes about a second.
+     * Creates a client, and starts to connect to the first endpoint without waiting for it. Other
+     * connections are opened when they are needed. The first client of a process loads the
+     * protocol's library here, which takes about a second.
      *
      * @throws io.quorate.api.ConsensusException with {@link io.quorate.api.ConsensusError.Invalid}
-     *     if the library of the protocol is missing; the message names the protocols that are there
-     * @throws IllegalArgumentException if a file of TLS cannot be used; the message names it
+     *     if the protocol's library is missing; the message lists the available protocols
+     * @throws IllegalArgumentException if a TLS file cannot be used; the message names it
      */
     public static KvClient create(KvClientConfig config) {
         return new KvClient(new Calls(config));
     }
 
     /**
-     * The same for work that has one deadline for several calls.
+     * Creates a client whose calls share one deadline.
      *
-     * @param timeLeft asked by any thread when a call begins; the call ends within that time, if it
-     *     is less than the timeout. Scans and watches wait for their data by the timeout alone
+     * @param timeLeft evaluated, on any thread, when a call starts; it shortens the call's timeout
+     *     if it is less. Scans and watches ignore it while they wait for data
      */
     public static KvClient create(KvClientConfig config, Supplier<Duration> timeLeft) {
         return new KvClient(new Calls(config, timeLeft));
     }
 
-    /** The same client with methods that block. */
+    /** A view of this client whose methods block. */
     public KvNow now() {
         return new KvNow(this);
     }
@@ -114,63 +115,63 @@ public final class KvClient implements AutoCloseable {
                 .thenApply(WriteReply::getVersion);
     }
 
-    /** The time that a key has left; empty if it does not exist or does not expire. */
+    /** The remaining time to live of a key; empty if the key does not exist or does not expire. */
     public CompletableFuture<Optional<Duration>> timeToLive(
             String columnFamily, Bytes key, ReadMode mode) {
         return query(TimeToLive.left(columnFamily, key), mode).thenApply(TimeToLive::timeOf);
     }
 
     /**
-     * Runs a program exactly once, as a {@link KvSession} does. Completes with its reply;
-     * exceptionally with the code {@code PROGRAM_MISSING} unless all members have the program.
+     * Runs a program exactly once, as a {@link KvSession} does. Completes with its reply. Fails
+     * with the code {@code PROGRAM_MISSING} unless all members have the program.
      */
     public CompletableFuture<Bytes> call(ProgramCall call) {
         return ownSession.call(call);
     }
 
     /**
-     * Runs a program that only reads, at one node and without the log. Completes with its reply.
+     * Runs a read-only program at one node, without writing to the log. Completes with its reply.
      */
     public CompletableFuture<Bytes> query(ProgramCall call, ReadMode mode) {
         return calls.read(KvMethod.QUERY, Requests.query(call, mode))
                 .thenApply(reply -> bytes(reply.getReply()));
     }
 
-    /** Removes a key, whether it is there or not. Completes with the version of the write. */
+    /** Deletes a key, if it exists. Completes with the version of the write. */
     public CompletableFuture<Long> delete(String columnFamily, Bytes key) {
         return write(new KvOperation.Delete(columnFamily, key));
     }
 
     /**
-     * Removes all keys of a range, or none if more than {@link
-     * io.quorate.kv.KvLimits#CLEARED_KEYS_MAX} are there. Completes with the version of the write.
+     * Deletes all keys of a range. Fails, and deletes nothing, if the range has more than {@link
+     * io.quorate.kv.KvLimits#CLEARED_KEYS_MAX} keys. Completes with the version of the write.
      *
-     * @param end the smallest key that stays; absent for no end
+     * @param end the exclusive end of the range; empty for no end
      */
     public CompletableFuture<Long> deleteRange(
             String columnFamily, Bytes begin, Optional<Bytes> end) {
         return commit(Transaction.blind(new Mutation.DeleteRange(columnFamily, begin, end)));
     }
 
-    /** Does any operation. Completes with the version of the write. */
+    /** Executes any write operation. Completes with the version of the write. */
     public CompletableFuture<Long> write(KvOperation operation) {
         return execute(new KvCommand.Write(operation), Optional.empty());
     }
 
     /**
-     * Commits a transaction: all of it takes effect, or nothing. Completes with its version. If
-     * data that it read has been written since, it ends with a {@link KvClientException} with the
-     * code {@code CONFLICT}.
+     * Commits a transaction atomically. Completes with its version. Fails with a {@link
+     * KvClientException} with the code {@code CONFLICT} if data that it read has been written
+     * since.
      */
     public CompletableFuture<Long> commit(Transaction transaction) {
         return execute(new KvCommand.Commit(transaction), Optional.empty());
     }
 
     /**
-     * Does any command. Completes with the version at which it was done.
+     * Executes any command. Completes with the version at which it took effect.
      *
-     * @param session marks it as a command of a session: if its outcome is unknown, it may be sent
-     *     again with the same mark, and is done once
+     * @param session the command's session id and sequence number. After an unknown outcome, the
+     *     command can be sent again with the same values, and takes effect only once
      */
     public CompletableFuture<Long> execute(KvCommand.Action action, Optional<SessionCall> session) {
         WriteRequest request = Requests.of(action, session);
@@ -178,22 +179,23 @@ public final class KvClient implements AutoCloseable {
     }
 
     /**
-     * A session whose writes are repeated also when their outcome is unknown, and are done once.
-     * The servers keep it for a minute after its last command, and for at least twice the timeout.
+     * Creates a session, whose writes take effect exactly once. It expires a minute after its last
+     * command, or after twice the client's timeout if that is longer.
      */
     public KvSession session() {
         return session(calls.sessionTimeout());
     }
 
     /**
-     * A session whose writes are repeated also when their outcome is unknown, and are done once.
+     * Creates a session, whose writes take effect exactly once.
      *
-     * @param lease how long the servers keep it after its last command, from 1 s to a day. It must
-     *     be longer than the timeout, so that it does not expire while a command is repeated
-     * @throws IllegalArgumentException if the lease is out of its bounds
+     * @param sessionTimeout how long after its last command the session expires, from 1 s to a day.
+     *     It must exceed the client's timeout, so that the session cannot expire while a command is
+     *     being retried
+     * @throws IllegalArgumentException if the session timeout is out of bounds
      */
-    public KvSession session(Duration lease) {
-        return new KvSession(calls, lease);
+    public KvSession session(Duration sessionTimeout) {
+        return new KvSession(calls, sessionTimeout);
     }
 
     KvSession ownSession() {
@@ -212,16 +214,14 @@ public final class KvClient implements AutoCloseable {
     }
 
     /**
-     * Runs a transaction until it commits: the body reads and writes, and the client commits after
-     * it. After a conflict the body is run again with a new transaction, and so with new reads; it
-     * must have no effect of its own.
+     * Runs a transaction until it commits. The body reads and writes, and the client then commits.
+     * After a conflict, the body runs again in a new transaction, so it must have no side effects.
      *
-     * <p>Completes with what the body returned in the attempt that was committed. If the limit is
-     * reached, it ends with the last {@link KvClientException} with {@link
-     * KvClientException#isConflict}; any other failure of the body or of {@link
-     * KvTransaction#commit} ends it at once.
+     * <p>Completes with the body's result from the attempt that committed. If the limit is reached,
+     * it fails with the last conflict (see {@link KvClientException#isConflict}). Any other failure
+     * of the body or of {@link KvTransaction#commit} is not retried.
      *
-     * @param body run by the caller's thread first, then by a thread of the client, which it must
+     * @param body runs on the caller's thread first, and on a client thread for retries; it must
      *     not block
      */
     public <T> CompletableFuture<Committed<T>> run(
@@ -229,21 +229,21 @@ public final class KvClient implements AutoCloseable {
         return new TransactionLoop(this, calls, limit).run(body);
     }
 
-    /** The same as {@link #runNow(RetryLimit, Function)} within {@link RetryLimit#DEFAULT}. */
+    /** Like {@link #runNow(RetryLimit, Function)}, with {@link RetryLimit#DEFAULT}. */
     public <T> Committed<T> runNow(Function<KvTransaction, T> body) {
         return runNow(RetryLimit.DEFAULT, body);
     }
 
     /**
-     * The same as {@link #run(RetryLimit, Function)} in the caller's thread, which it blocks: the
-     * body may wait for its reads with {@link CompletableFuture#join}. Throws the failure that the
-     * other ends with, not wrapped.
+     * Like {@link #run(RetryLimit, Function)}, but blocks and runs every attempt on the caller's
+     * thread, so the body may wait for its reads with {@link CompletableFuture#join}. Failures are
+     * thrown unwrapped.
      */
     public <T> Committed<T> runNow(RetryLimit limit, Function<KvTransaction, T> body) {
         return new TransactionLoop(this, calls, limit).runNow(body);
     }
 
-    /** A version to read at, as fresh as {@code mode} says. */
+    /** Gets a version to read at, as fresh as {@code mode} requires. */
     public CompletableFuture<Long> readVersion(ReadMode mode) {
         ReadVersionRequest request =
                 ReadVersionRequest.newBuilder().setFreshness(freshness(mode)).build();
@@ -278,15 +278,15 @@ public final class KvClient implements AutoCloseable {
     }
 
     /**
-     * The first entries of a range: 10,000 at most, even with a larger limit. {@link
-     * RangeResult#hasMore} says whether there are more; {@link #scan} returns all.
+     * Reads the first entries of a range: at most 10,000, even with a larger limit. {@link
+     * RangeResult#hasMore} shows whether there are more; {@link #scan} returns all.
      */
     public CompletableFuture<RangeResult> range(RangeQuery query, ReadMode mode) {
         return range(query, OptionalLong.empty(), mode);
     }
 
     /**
-     * The same at a version.
+     * Like {@link #range(RangeQuery, ReadMode)}, at a given version.
      *
      * @param version the version to read; absent for the current one
      */
@@ -311,10 +311,10 @@ public final class KvClient implements AutoCloseable {
     }
 
     /**
-     * A range of any length, part by part, all at one version. It makes no call before its first
-     * {@link KvScan#next}.
+     * Reads a range of any length page by page, all at one version. No call is made before the
+     * first {@link KvScan#next}.
      *
-     * @param query with any limit; {@link Integer#MAX_VALUE} is for all entries
+     * @param query the range; a limit of {@link Integer#MAX_VALUE} means all entries
      * @param mode how fresh the version must be
      */
     public KvScan scan(RangeQuery query, ReadMode mode) {
@@ -322,7 +322,7 @@ public final class KvClient implements AutoCloseable {
     }
 
     /**
-     * A range of any length, as {@link #scan(RangeQuery, ReadMode)}.
+     * Like {@link #scan(RangeQuery, ReadMode)}, at a given version.
      *
      * @param version the version to read; absent for the current one. It must stay readable until
      *     the scan ends
@@ -372,7 +372,7 @@ public final class KvClient implements AutoCloseable {
     /**
      * The status of the node at the first endpoint.
      *
-     * @param digest whether to read its whole state for a digest
+     * @param digest whether the node should compute a digest, which reads its entire state
      */
     public CompletableFuture<StatusReply> status(boolean digest) {
         StatusRequest request = StatusRequest.newBuilder().setDigest(digest).build();
@@ -384,7 +384,7 @@ public final class KvClient implements AutoCloseable {
         return calls.read(KvMethod.CLUSTER_HEALTH, ClusterHealthRequest.getDefaultInstance());
     }
 
-    /** Figures of the state that the node at the first endpoint keeps. */
+    /** Statistics about the state of the node at the first endpoint. */
     public CompletableFuture<KvStatistics> statistics() {
         return calls.read(KvMethod.STATISTICS, StatisticsRequest.getDefaultInstance())
                 .thenApply(
@@ -403,8 +403,8 @@ public final class KvClient implements AutoCloseable {
     }
 
     /**
-     * Makes the node at the first endpoint simulate a fault, if its config allows that. Completes
-     * with the number of the node.
+     * Injects a fault into the node at the first endpoint, if its config allows that. Completes
+     * with the node's id.
      */
     public CompletableFuture<Integer> setFault(Fault fault) {
         SetFaultRequest request = Requests.of(fault);
@@ -418,9 +418,8 @@ public final class KvClient implements AutoCloseable {
     }
 
     /**
-     * Ends pending calls and closes all connections. If there were transactions or calls of
-     * programs, it first ends their session at the servers, and waits no longer than a second for
-     * that.
+     * Fails pending calls and closes all connections. If the client has run transactions or
+     * programs, it first closes their session at the servers, which it waits for at most a second.
      */
     @Override
     public void close() {

@@ -12,9 +12,9 @@ import java.util.List;
  * The endpoints of a cluster, and how to call them.
  *
  * @param endpoints {@code host:port} of one or more nodes; others are found through these
- * @param timeout how long a call may take with all its repetitions
- * @param followLeader whether a call may continue at the leader that a node names, and at other
- *     nodes; false for the first endpoint alone
+ * @param timeout how long a call may take, including all its retries
+ * @param followLeader whether a call may be redirected to the leader and retried at other nodes;
+ *     false restricts calls to the first endpoint
  * @param protocol the name of the protocol that the endpoints speak, such as {@code grpc} or {@code
  *     thrift}; its library must be on the class path
  * @param security TLS, and the token that identifies the client
@@ -28,15 +28,15 @@ public record KvClientConfig(
         KvSecurity security,
         RetryPolicy retryPolicy) {
 
-    /** The protocol of a config that names none. */
+    /** The protocol that is used unless the config names another. */
     public static final String DEFAULT_PROTOCOL = KvProtocol.DEFAULT;
 
-    /** The same over gRPC. */
+    /** Creates a config for gRPC, without TLS and without a token. */
     public KvClientConfig(List<String> endpoints, Duration timeout, boolean followLeader) {
         this(endpoints, timeout, followLeader, DEFAULT_PROTOCOL);
     }
 
-    /** The same without TLS, and without a token. */
+    /** Creates a config without TLS and without a token. */
     public KvClientConfig(
             List<String> endpoints, Duration timeout, boolean followLeader, String protocol) {
         this(endpoints, timeout, followLeader, protocol, KvSecurity.NONE);
@@ -71,38 +71,41 @@ public record KvClientConfig(
         }
     }
 
-    /** These endpoints, a timeout of 10 s, and calls that follow the leader. */
+    /**
+     * Creates a config for these endpoints with the defaults: gRPC, a timeout of 10 s, and calls
+     * that follow the leader.
+     */
     public static KvClientConfig of(List<String> endpoints) {
         return new KvClientConfig(endpoints, Duration.ofSeconds(10), true);
     }
 
-    /** The same for one node alone. */
+    /** Returns a copy whose calls go only to this node. */
     public KvClientConfig onlyAt(String endpoint) {
         return new KvClientConfig(
                 List.of(endpoint), timeout, false, protocol, security, retryPolicy);
     }
 
-    /** The same over another protocol. */
+    /** Returns a copy that uses another protocol. */
     public KvClientConfig over(String other) {
         return new KvClientConfig(endpoints, timeout, followLeader, other, security, retryPolicy);
     }
 
-    /** The same with TLS. */
+    /** Returns a copy that uses TLS. */
     public KvClientConfig secured(KvTls files) {
         return as(security.over(files));
     }
 
     /**
-     * The same with a token. It goes to other machines over TLS only, so call {@link #secured}
-     * first.
+     * Returns a copy that sends a token. Tokens are sent to other machines only over TLS, so call
+     * {@link #secured} first.
      *
-     * @throws IllegalArgumentException if there is no TLS, and an endpoint is not of this machine
+     * @throws IllegalArgumentException if TLS is off, and an endpoint is not a loopback address
      */
     public KvClientConfig showing(KvToken token) {
         return as(security.showing(token));
     }
 
-    /** The same with this security. */
+    /** Returns a copy with other security settings. */
     public KvClientConfig as(KvSecurity other) {
         return new KvClientConfig(endpoints, timeout, followLeader, protocol, other, retryPolicy);
     }

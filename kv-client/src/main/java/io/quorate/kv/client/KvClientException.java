@@ -4,7 +4,10 @@ import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvFailure;
 import java.util.Set;
 
-/** A call that did not happen: a read without an answer, or a write that never takes effect. */
+/**
+ * The failure of a call that had no effect: a read that got no result, or a write that will never
+ * take effect.
+ */
 public final class KvClientException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
@@ -45,30 +48,33 @@ public final class KvClientException extends RuntimeException {
         return unanswered;
     }
 
-    /** The kind of error, as a word: NOT_LEADER, NO_QUORUM, INVALID_KEY, UNAVAILABLE, ... */
+    /**
+     * The error code, such as {@code NOT_LEADER} or {@code INVALID_KEY}; see {@link KvErrorCode}.
+     */
     public String code() {
         return code;
     }
 
-    /** Whether a transaction's reads are outdated: run again from its reads, it may succeed. */
+    /** Whether a transaction's reads are outdated. Running the transaction again may succeed. */
     public boolean isConflict() {
         return code.equals(KvErrorCode.CONFLICT) || code.equals(KvErrorCode.TOO_OLD);
     }
 
-    /** Whether the write was not done because its session had expired. */
+    /** Whether the write was refused because its session had expired. */
     public boolean isSessionExpired() {
         return code.equals(KvErrorCode.SESSION_EXPIRED);
     }
 
-    /** Whether the caller may not do this, so that repeating it cannot help. */
+    /** Whether the caller is not authenticated or not authorized, so that a retry cannot help. */
     public boolean isDenied() {
         return code.equals(KvErrorCode.UNAUTHENTICATED)
                 || code.equals(KvErrorCode.PERMISSION_DENIED);
     }
 
     /**
-     * Whether it proves the outcome of a write, including earlier attempts. Only errors from
-     * applying the write do. Limits are checked earlier, and differ between nodes.
+     * Whether this error proves that no attempt of a write took effect. Only errors from applying
+     * the write do. A limit does not: it is checked before the write is proposed, and may differ
+     * between nodes.
      */
     boolean provesOutcome() {
         return isConflict()
@@ -76,12 +82,12 @@ public final class KvClientException extends RuntimeException {
                 || code.equals(KvErrorCode.VERSION_AHEAD);
     }
 
-    /** Whether the answer stands, so that sending the same request again cannot help. */
+    /** Whether the error is permanent, so that sending the same request again cannot help. */
     boolean isFinal() {
         return isInvalid() || isConflict() || isDenied() || FINAL.contains(code);
     }
 
-    /** Whether the request itself is at fault, so that repeating it cannot help. */
+    /** Whether the request itself is invalid, so that a retry cannot help. */
     public boolean isInvalid() {
         return code.startsWith(KvErrorCode.INVALID);
     }

@@ -29,10 +29,13 @@ public final class KvNow {
         this.client = client;
     }
 
-    /** Waits for any other future of the client, a session or a transaction. */
-    public static <T> T of(CompletableFuture<T> begun) {
+    /**
+     * Waits for any future of a client, a session or a transaction, and throws its failure
+     * unwrapped.
+     */
+    public static <T> T of(CompletableFuture<T> future) {
         try {
-            return begun.join();
+            return future.join();
         } catch (CompletionException e) {
             throw FutureFailure.unchecked(e);
         }

@@ -11,14 +11,14 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The entries of a range of any length, at one version, part by part. If a node fails, or is silent
- * for half the client's timeout (at least 1 s and at most 10 s), the scan continues at another one
- * where it was, at the same version: no entry is missing, and none comes twice. It fails only if an
- * error is final, or if no node delivers the next part within the client's timeout. The time in
- * which the user processes a part does not count.
+ * Reads a range of any length page by page, at one version. If a node fails, or is silent for half
+ * the client's timeout (at least 1 s and at most 10 s), the scan resumes at another node, at the
+ * same key and version: no entry is lost or repeated. It fails only on a permanent error, or if no
+ * node delivers the next page within the client's timeout and {@link RetryPolicy}. The time that
+ * the user spends on a page does not count.
  *
- * <p>It keeps at most a few parts in memory, each of a few MiB at most, and requests further ones
- * only as parts are taken.
+ * <p>It buffers only a few pages of at most a few MiB each, and requests more only as pages are
+ * consumed.
  *
  * <p>For example, the names of all users, one by one:
  *
@@ -31,7 +31,7 @@ import java.util.concurrent.CompletableFuture;
  * }
  * }</pre>
  *
- * <p>Part by part, without waiting:
+ * <p>Page by page, without blocking:
  *
  * <pre>{@code
  * return scan.next()
@@ -42,51 +42,49 @@ import java.util.concurrent.CompletableFuture;
  *                                 : count(scan).thenApply(rest -> part.size() + rest));
  * }</pre>
  *
- * <p>Either {@link #next} is used, by one caller at a time, or the iterator, once: it waits for
- * parts. {@link #close} can be called by any thread.
+ * <p>Use either {@link #next}, from one caller at a time, or the blocking iterator, once. Any
+ * thread may call {@link #close}.
  */
 public final class KvScan implements Iterable<KvEntry>, AutoCloseable {
 
-    private final ScanParts parts;
+    private final ScanPages pages;
     private boolean iterated;
 
     KvScan(Calls calls, RangeRequest request, ReadMode mode) {
-        this(calls, request, mode, ScanParts.patienceNanos(calls.timeoutNanos()));
+        this(calls, request, mode, ScanPages.silenceTimeoutNanos(calls.timeoutNanos()));
     }
 
     /**
-     * The same with another patience.
-     *
-     * @param patienceNanos how long a node may be silent before another one is asked
+     * @param silenceTimeoutNanos how long a node may be silent before the scan moves to another
      */
-    KvScan(Calls calls, RangeRequest request, ReadMode mode, long patienceNanos) {
-        this.parts = new ScanParts(calls, request, mode, patienceNanos);
+    KvScan(Calls calls, RangeRequest request, ReadMode mode, long silenceTimeoutNanos) {
+        this.pages = new ScanPages(calls, request, mode, silenceTimeoutNanos);
     }
 
     /**
-     * The next entries, in their order; an empty list after the last ones. Ends exceptionally with
-     * a {@link KvClientException}: {@link KvClientException#isConflict} is true if the version is
-     * no longer kept; if no node brought entries within the client's timeout, the code is that of
-     * the last failure. Further calls then end in the same way.
+     * The next page of entries; an empty list after the last page. The future may fail with a
+     * {@link KvClientException}. {@link KvClientException#isConflict} is true if the version is no
+     * longer retained; if no node delivered entries in time, the code is that of the last failure.
+     * Later calls then fail in the same way.
      *
-     * @throws IllegalStateException if the call before has not completed
+     * @throws IllegalStateException if the previous call has not completed
      */
     public CompletableFuture<List<KvEntry>> next() {
-        return parts.next();
+        return pages.next();
     }
 
-    /** The version of all entries; absent as long as none have come. */
+    /** The version at which all entries are read; may be empty until the first page has arrived. */
     public OptionalLong version() {
-        return parts.version();
+        return pages.version();
     }
 
-    /** Whether the range holds more entries than its limit allows; known when all have come. */
+    /** Whether the range has more entries than the limit allowed. Valid after the last page. */
     public boolean hasMore() {
-        return parts.hasMore();
+        return pages.hasMore();
     }
 
     /**
-     * All entries, one by one. Its methods block, and throw the failure of {@link #next}.
+     * Iterates over all entries. The iterator blocks, and throws the failures of {@link #next}.
      *
      * @throws IllegalStateException if it was called before
      */
@@ -98,31 +96,31 @@ public final class KvScan implements Iterable<KvEntry>, AutoCloseable {
             }
             iterated = true;
         }
-        return new Entries(parts);
+        return new Entries(pages);
     }
 
-    /** Ends the scan, and a wait for its next part. */
+    /** Cancels the scan, and fails a pending {@link #next}. */
     @Override
     public void close() {
-        parts.end(new KvClientException(KvErrorCode.CLOSED, "the scan is closed"));
+        pages.end(new KvClientException(KvErrorCode.CLOSED, "the scan is closed"));
     }
 
-    /** Waits for one part after the other. */
+    /** Iterates over the entries, and blocks for each new page. */
     private static final class Entries implements Iterator<KvEntry> {
-        private final ScanParts parts;
-        private Iterator<KvEntry> part = List.<KvEntry>of().iterator();
+        private final ScanPages pages;
+        private Iterator<KvEntry> page = List.<KvEntry>of().iterator();
         private boolean over;
 
-        Entries(ScanParts parts) {
-            this.parts = parts;
+        Entries(ScanPages pages) {
+            this.pages = pages;
         }
 
         @Override
         public boolean hasNext() {
-            while (!over && !part.hasNext()) {
-                List<KvEntry> entries = KvNow.of(parts.next());
+            while (!over && !page.hasNext()) {
+                List<KvEntry> entries = KvNow.of(pages.next());
                 over = entries.isEmpty();
-                part = entries.iterator();
+                page = entries.iterator();
             }
             return !over;
         }
@@ -132,7 +130,7 @@ public final class KvScan implements Iterable<KvEntry>, AutoCloseable {
             if (!hasNext()) {
                 throw new NoSuchElementException();
             }
-            return part.next();
+            return page.next();
         }
     }
 }

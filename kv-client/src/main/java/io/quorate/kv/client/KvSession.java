@@ -23,22 +23,23 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes that take effect exactly once, even if the client has to send them again: the servers
- * recognize each by its number. So a write whose outcome is unknown, because its node died or fell
- * silent, is sent again until there is an answer or the client's timeout is over.
+ * A sequence of writes that take effect exactly once, even if the client has to resend them: the
+ * servers deduplicate them by sequence number. So a write with an unknown outcome, for example
+ * because its node crashed, is retried until it gets an answer or the client's timeout expires.
  *
- * <p>The session is opened at the servers by the first command, and again if it has expired. A
- * command ends with
+ * <p>The first command registers the session at the servers; it is registered again if it has
+ * expired. A command completes with
  *
  * <ul>
- *   <li>the version at which it was done, once;
- *   <li>a {@link KvClientException}: it has no effect, and never will. {@link
- *       KvClientException#isSessionExpired} if the session ended twice before it was done;
- *   <li>an {@link OutcomeUnknownException}: the timeout is over, or the session expired, and an
- *       earlier try may have taken effect.
+ *   <li>the version at which it took effect;
+ *   <li>a {@link KvClientException}: it had no effect, and never will. {@link
+ *       KvClientException#isSessionExpired} is true if the session expired twice during the
+ *       command;
+ *   <li>an {@link OutcomeUnknownException}: the timeout or the session expired, and an earlier
+ *       attempt may have taken effect.
  * </ul>
  *
- * <p>For example, orders that are taken once each:
+ * <p>For example, to store each order exactly once:
  *
  * <pre>{@code
  * try (KvSession session = client.session()) {
@@ -48,9 +49,8 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>Can be used by many threads; no method blocks but {@link #close}. A command waits while the
- * oldest one without an answer is {@link SessionCall#SEQUENCES_OPEN_MAX} or more commands before
- * it.
+ * <p>Thread-safe; only {@link #close} blocks. A new command is held back while the oldest
+ * unanswered command is {@link SessionCall#SEQUENCES_OPEN_MAX} or more sequence numbers behind it.
  */
 public final class KvSession implements AutoCloseable {
 
@@ -67,12 +67,12 @@ public final class KvSession implements AutoCloseable {
     }
 
     private final Calls calls;
-    private final long leaseMillis;
+    private final long timeoutMillis;
     private @Nullable Registered current;
     private boolean closed;
 
-    KvSession(Calls calls, Duration lease) {
-        long millis = lease.toMillis();
+    KvSession(Calls calls, Duration sessionTimeout) {
+        long millis = sessionTimeout.toMillis();
         if (millis < KvCommand.LEASE_MILLIS_MIN || millis > KvCommand.LEASE_MILLIS_MAX) {
             throw new IllegalArgumentException(
                     "a lease of "
@@ -83,7 +83,7 @@ public final class KvSession implements AutoCloseable {
                             + KvCommand.LEASE_MILLIS_MAX);
         }
         this.calls = calls;
-        this.leaseMillis = millis;
+        this.timeoutMillis = millis;
     }
 
     /** Sets a key. Completes with the version of the write. */
@@ -91,26 +91,24 @@ public final class KvSession implements AutoCloseable {
         return write(new KvOperation.Put(columnFamily, key, value));
     }
 
-    /**
-     * Sets a key that expires; as {@link KvClient#put(String, Bytes, Bytes, Duration)}, but once.
-     */
+    /** Like {@link KvClient#put(String, Bytes, Bytes, Duration)}, but exactly once. */
     public CompletableFuture<Long> put(
             String columnFamily, Bytes key, Bytes value, Duration timeToLive) {
         return run(TimeToLive.put(columnFamily, key, value, timeToLive.toMillis()))
                 .thenApply(WriteReply::getVersion);
     }
 
-    /** Removes a key, whether it is there or not. Completes with the version of the write. */
+    /** Deletes a key, if it exists. Completes with the version of the write. */
     public CompletableFuture<Long> delete(String columnFamily, Bytes key) {
         return write(new KvOperation.Delete(columnFamily, key));
     }
 
-    /** Does any operation. Completes with the version of the write. */
+    /** Executes any write operation. Completes with the version of the write. */
     public CompletableFuture<Long> write(KvOperation operation) {
         return execute(new KvCommand.Write(operation));
     }
 
-    /** Does all of a transaction, or nothing; as {@link KvClient#commit}, but once. */
+    /** Like {@link KvClient#commit}, but exactly once. */
     public CompletableFuture<Long> commit(Transaction transaction) {
         return execute(new KvCommand.Commit(transaction));
     }
@@ -121,11 +119,11 @@ public final class KvSession implements AutoCloseable {
     }
 
     private CompletableFuture<WriteReply> run(ProgramCall call) {
-        return execute(mark -> Requests.of(call, mark), calls.deadline(), true);
+        return execute(sessionCall -> Requests.of(call, sessionCall), calls.deadline(), true);
     }
 
     private CompletableFuture<Long> execute(KvCommand.Action action) {
-        return execute(mark -> Requests.of(action, mark), calls.deadline(), true)
+        return execute(sessionCall -> Requests.of(action, sessionCall), calls.deadline(), true)
                 .thenApply(WriteReply::getVersion);
     }
 
@@ -173,17 +171,22 @@ public final class KvSession implements AutoCloseable {
         return cause instanceof KvClientException error && error.isSessionExpired();
     }
 
-    /** The next command opens another session. */
-    private synchronized void forgetIf(boolean useless, Registered session) {
-        if (useless && current == session) {
+    /**
+     * Drops a registration that has failed or expired, so that the next command registers again.
+     */
+    private synchronized void forgetIf(boolean invalid, Registered session) {
+        if (invalid && current == session) {
             current = null;
         }
     }
 
-    /** If it is unknown whether the session was opened, it is not used, and ends with its lease. */
+    /**
+     * Registers a session. Repeating this is harmless: a duplicate session is never used, and
+     * expires.
+     */
     private CompletableFuture<Long> open(long deadline) {
         WriteRequest request =
-                Requests.of(new KvCommand.OpenSession(leaseMillis), Optional.empty());
+                Requests.of(new KvCommand.OpenSession(timeoutMillis), Optional.empty());
         return calls.writeIdempotent(KvMethod.WRITE, request, deadline)
                 .thenApply(WriteReply::getVersion)
                 .exceptionally(
@@ -204,11 +207,11 @@ public final class KvSession implements AutoCloseable {
             Registered session,
             long number,
             long deadline) {
-        SessionCall mark =
+        SessionCall sessionCall =
                 new SessionCall(session.id.join(), number, session.numbers.acknowledged());
         WriteRequest request;
         try {
-            request = command.apply(Optional.of(mark));
+            request = command.apply(Optional.of(sessionCall));
         } catch (RuntimeException e) {
             session.numbers.end(number);
             throw e;
@@ -218,8 +221,8 @@ public final class KvSession implements AutoCloseable {
     }
 
     /**
-     * Ends the session, so that the servers forget it before its lease expires. Call this when no
-     * command is running, since the outcome of such a command may stay unknown. Waits at most a
+     * Closes the session, so that the servers can drop it before it expires. Call this when no
+     * command is in flight, since the outcome of such a command may stay unknown. Waits at most a
      * second for the servers.
      */
     @Override
@@ -238,7 +241,7 @@ public final class KvSession implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {
-            // Its lease ends it.
+            // The session will expire by itself.
             return;
         }
     }

@@ -19,18 +19,17 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A transaction. Its reads see one version and its own earlier writes; its writes take effect all
- * at once, or not at all, when it commits. It commits only if no data that it has read has been
- * written since.
+ * An optimistic transaction. Its reads see one version and its own earlier writes. Its writes take
+ * effect atomically when it commits, and it commits only if nothing that it read has been written
+ * since.
  *
  * <ul>
- *   <li>The first read fixes the version, which has all writes acknowledged before.
- *   <li>A read sees the transaction's own earlier writes, and beneath them the state of the
+ *   <li>The first read fixes the read version, which includes all writes acknowledged before.
+ *   <li>A read sees the transaction's own earlier writes, layered over the state at the read
  *       version. Reading its own writes never causes a conflict.
- *   <li>It depends on the keys that it has read, found or not; of a range with a limit, on those up
- *       to the last key found. Reads called {@code snapshot...} are the same, but it does not
- *       depend on them.
- *   <li>Reads of a place that gets a versionstamp end with a {@link KvException} until the commit.
+ *   <li>Its read set holds every key that it read, whether found or not. For a range with a limit,
+ *       it extends to the last key found. The {@code snapshot...} reads do not add to the read set.
+ *   <li>Reading a key or value that will get a versionstamp fails with a {@link KvException}.
  *   <li>A transaction that only writes conflicts with nothing.
  * </ul>
  *
@@ -51,9 +50,9 @@ import org.jspecify.annotations.Nullable;
  *                 });
  * }</pre>
  *
- * <p>Can be used by many threads; no method blocks. Reads end with a {@link KvClientException}, for
- * which {@link KvClientException#isConflict} is true if the version is no longer kept. {@link
- * KvClient#run} creates, commits and repeats transactions.
+ * <p>Thread-safe; no method blocks. Reads may fail with a {@link KvClientException}; {@link
+ * KvClientException#isConflict} is true if the read version is no longer retained. {@link
+ * KvClient#run} creates, commits and retries transactions.
  */
 public final class KvTransaction {
 
@@ -79,7 +78,7 @@ public final class KvTransaction {
     /**
      * Makes all reads at a given version, instead of the newest.
      *
-     * @throws IllegalStateException if the version is fixed already
+     * @throws IllegalStateException if the read version is already fixed
      */
     public synchronized void setReadVersion(long known) {
         requireOpen();
@@ -94,13 +93,13 @@ public final class KvTransaction {
         return get(columnFamily, key, true);
     }
 
-    /** The value of a key; the transaction does not depend on it. */
+    /** Reads a key without adding it to the read set. */
     public CompletableFuture<Optional<Bytes>> snapshotGet(String columnFamily, Bytes key) {
         return get(columnFamily, key, false);
     }
 
     private CompletableFuture<Optional<Bytes>> get(
-            String columnFamily, Bytes key, boolean dependsOnIt) {
+            String columnFamily, Bytes key, boolean addsToReadSet) {
         return reading(
                 () -> {
                     KeyRange point = KeyRange.point(columnFamily, key);
@@ -121,24 +120,24 @@ public final class KvTransaction {
                                                     ReadMode.LINEARIZABLE))
                             .whenComplete(
                                     (value, failure) -> {
-                                        if (dependsOnIt && failure == null) {
-                                            dependOn(point, List.of());
+                                        if (addsToReadSet && failure == null) {
+                                            addToReadSet(point, List.of());
                                         }
                                     });
                 });
     }
 
-    /** A part of a column family. */
+    /** Reads a range of keys. */
     public CompletableFuture<RangeResult> range(RangeQuery query) {
         return range(query, true);
     }
 
-    /** A part of a column family; the transaction does not depend on it. */
+    /** Reads a range without adding it to the read set. */
     public CompletableFuture<RangeResult> snapshotRange(RangeQuery query) {
         return range(query, false);
     }
 
-    private CompletableFuture<RangeResult> range(RangeQuery query, boolean dependsOnIt) {
+    private CompletableFuture<RangeResult> range(RangeQuery query, boolean addsToReadSet) {
         return reading(
                 () -> {
                     NavigableMap<Bytes, Optional<Bytes>> own = writes.range(query.range());
@@ -159,14 +158,16 @@ public final class KvTransaction {
                                                     .read())
                             .whenComplete(
                                     (result, failure) -> {
-                                        if (dependsOnIt && failure == null) {
-                                            dependOn(query.seenBy(result), written);
+                                        if (addsToReadSet && failure == null) {
+                                            addToReadSet(query.seenBy(result), written);
                                         }
                                     });
                 });
     }
 
-    /** Begins a read under the lock, so that it sees the writes before it and none after it. */
+    /**
+     * Starts a read under the lock, so that it sees exactly the writes that were made before it.
+     */
     private synchronized <T> CompletableFuture<T> reading(Supplier<CompletableFuture<T>> read) {
         requireOpen();
         try {
@@ -190,11 +191,11 @@ public final class KvTransaction {
     }
 
     /**
-     * Adds a dependency on a range, without the keys that this transaction wrote.
+     * Adds a range to the read set, except for the keys that this transaction wrote.
      *
      * @param own the ranges that it wrote, in order; they do not overlap
      */
-    private synchronized void dependOn(KeyRange seen, List<KeyRange> own) {
+    private synchronized void addToReadSet(KeyRange seen, List<KeyRange> own) {
         Bytes from = seen.begin();
         for (KeyRange written : own) {
             if (written.begin().compareTo(from) > 0) {
@@ -210,7 +211,7 @@ public final class KvTransaction {
         addRead(seen, from, seen.end());
     }
 
-    /** Depends on the keys from {@code from} up to {@code to} that are in {@code seen}. */
+    /** Adds the intersection of {@code [from, to)} and {@code seen} to the read set. */
     private void addRead(KeyRange seen, Bytes from, Optional<Bytes> to) {
         Optional<Bytes> end = to;
         if (seen.end().isPresent() && (to.isEmpty() || to.get().compareTo(seen.end().get()) > 0)) {
@@ -221,7 +222,10 @@ public final class KvTransaction {
         }
     }
 
-    /** Depends on keys as if they had been read. Fixes the version, if no read has. */
+    /**
+     * Adds a range to the read set without reading it. Fixes the read version, if no read has done
+     * so.
+     */
     public synchronized void addReadConflict(KeyRange range) {
         requireOpen();
         if (version == null) {
@@ -230,7 +234,10 @@ public final class KvTransaction {
         reads.add(range);
     }
 
-    /** Conflicts with transactions that read these keys, as if they were written. */
+    /**
+     * Marks a range as written without writing it, so that concurrent transactions that read it
+     * conflict.
+     */
     public synchronized void addWriteConflict(KeyRange range) {
         requireOpen();
         writeConflicts.add(range);
@@ -241,17 +248,17 @@ public final class KvTransaction {
         mutate(new Mutation.Put(columnFamily, key, value));
     }
 
-    /** Removes a key, whether it is there or not. */
+    /** Deletes a key, if it exists. */
     public void delete(String columnFamily, Bytes key) {
         mutate(new Mutation.Delete(columnFamily, key));
     }
 
     /**
-     * Removes all keys of a range, also those that others add before the commit. There may be no
-     * more than {@link KvLimits#CLEARED_KEYS_MAX} of them.
+     * Deletes all keys of a range, including those that others add before the commit. The range may
+     * hold at most {@link KvLimits#CLEARED_KEYS_MAX} keys.
      *
-     * @param end the smallest key that stays; absent for no end
-     * @throws KvException if it ends before it begins
+     * @param end the exclusive end of the range; empty for no end
+     * @throws KvException if the end is before the start
      */
     public void deleteRange(String columnFamily, Bytes begin, Optional<Bytes> end) {
         mutate(new Mutation.DeleteRange(columnFamily, begin, end));
@@ -261,7 +268,7 @@ public final class KvTransaction {
      * Sets a key that ends with the versionstamp.
      *
      * @param template the key; its last {@link Mutation#STAMP_BYTES} are replaced
-     * @throws KvException if it is shorter than that
+     * @throws KvException if the template is shorter than a versionstamp
      */
     public void putStampedKey(String columnFamily, Bytes template, Bytes value) {
         mutate(new Mutation.PutStampedKey(columnFamily, template, value));
@@ -271,7 +278,7 @@ public final class KvTransaction {
      * Sets a key to a value that ends with the versionstamp.
      *
      * @param template the value; its last {@link Mutation#STAMP_BYTES} are replaced
-     * @throws KvException if it is shorter than that
+     * @throws KvException if the template is shorter than a versionstamp
      */
     public void putStampedValue(String columnFamily, Bytes key, Bytes template) {
         mutate(new Mutation.PutStampedValue(columnFamily, key, template));
@@ -287,14 +294,17 @@ public final class KvTransaction {
     }
 
     /**
-     * The committed transaction, with its result.
+     * Describes this transaction after its commit, with the versionstamps filled in.
      *
      * @param version what {@link #commit} completed with
      */
     public <T> Committed<T> done(T result, long version) {
-        Transaction whole = transaction(OptionalLong.of(version));
+        Transaction complete = transaction(OptionalLong.of(version));
         return new Committed<>(
-                result, version, whole.generatedKeys(version), whole.generatedValues(version));
+                result,
+                version,
+                complete.generatedKeys(version),
+                complete.generatedValues(version));
     }
 
     private void requireOpen() {
@@ -304,14 +314,15 @@ public final class KvTransaction {
     }
 
     /**
-     * Does all writes, or none, through the client's session: once, even if nodes fail. Completes
-     * with the version at which they were done; for a transaction that only read, with that of its
-     * reads. Ends with
+     * Applies all writes atomically. The commit goes through the client's session, so it takes
+     * effect exactly once, even if nodes fail. Completes with the commit version; for a read-only
+     * transaction, with the read version. It may fail with
      *
      * <ul>
-     *   <li>a {@link KvClientException} with {@link KvClientException#isConflict}: data that it
-     *       depends on has been written, or its reads are too old. Nothing was done;
-     *   <li>another {@link KvClientException}: nothing was done, and never will be;
+     *   <li>a {@link KvClientException} for which {@link KvClientException#isConflict} is true: a
+     *       key in the read set has been written, or the read version is too old. Nothing was
+     *       written;
+     *   <li>another {@link KvClientException}: nothing was written, and nothing will be;
      *   <li>an {@link io.quorate.kv.OutcomeUnknownException}, see {@link KvSession}.
      * </ul>
      *

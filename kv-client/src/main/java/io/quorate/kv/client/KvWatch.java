@@ -20,12 +20,12 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The writes under a prefix, from a version on: each change once, in the order of the versions. If
- * a node fails, the watch continues at another one from the same place.
+ * Delivers the changes under a key prefix, starting at a version: each change once, in version
+ * order. If a node fails, the watch resumes at another node.
  *
- * <p>It keeps only some pages of about a MiB in memory, and requests further ones only as changes
- * are taken. A watch that falls so far behind that the next changes are no longer kept ends with
- * {@link #COMPACTED}.
+ * <p>It buffers only a few pages of about a MiB each, and requests more only as changes are
+ * consumed. A watch that falls so far behind that its next changes are no longer retained fails
+ * with {@link #COMPACTED}.
  *
  * <p>For example, the changes of users from a version on:
  *
@@ -37,14 +37,17 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>Used by one thread, except {@link #close}.
+ * <p>Not thread-safe, except for {@link #close}.
  */
 public final class KvWatch implements AutoCloseable {
 
-    /** The code of the end of a watch whose next changes are no longer kept. */
+    /** The error code of a watch whose next changes are no longer retained. */
     public static final String COMPACTED = KvErrorCode.COMPACTED;
 
-    /** Nodes send something every second. */
+    /**
+     * How long a node may be silent before the watch moves to another. Nodes send a heartbeat every
+     * second.
+     */
     private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /** How often a wait checks whether the watch was closed. */
@@ -56,10 +59,10 @@ public final class KvWatch implements AutoCloseable {
     private final String columnFamily;
     private final Bytes prefix;
     private final long silenceNanos;
-    private final LinkedBlockingQueue<WatchArrival> arrivals = new LinkedBlockingQueue<>();
+    private final LinkedBlockingQueue<WatchEvent> events = new LinkedBlockingQueue<>();
     private final ArrayDeque<KvChange> page = new ArrayDeque<>();
 
-    /** When the serving node last answered, or was first asked. */
+    /** When the current stream last delivered a reply, or was opened. */
     private long silentSinceNanos;
 
     private String endpoint;
@@ -70,10 +73,13 @@ public final class KvWatch implements AutoCloseable {
 
     private long failingSinceNanos;
 
-    /** How many nodes in a row have brought nothing new. */
-    private int failures;
+    /**
+     * The number of streams that have failed since the watch last advanced; it determines the
+     * backoff.
+     */
+    private int failuresWithoutProgress;
 
-    /** No node is asked before this. */
+    /** The earliest time at which the next stream is opened. */
     private long retryAtNanos = System.nanoTime();
 
     private volatile @Nullable WatchStream stream;
@@ -84,9 +90,7 @@ public final class KvWatch implements AutoCloseable {
     }
 
     /**
-     * The same with another patience.
-     *
-     * @param silenceNanos how long a node may be silent before another one is asked
+     * @param silenceNanos how long a node may be silent before the watch moves to another
      */
     KvWatch(Calls calls, String columnFamily, Bytes prefix, long fromVersion, long silenceNanos) {
         this.calls = calls;
@@ -98,14 +102,14 @@ public final class KvWatch implements AutoCloseable {
     }
 
     /**
-     * The version from which another watch continues this one. If some of that version's changes
-     * were taken already, the other watch brings them again.
+     * The version at which a new watch would resume this one. If some changes of that version were
+     * already consumed, the new watch delivers them again.
      */
     public long nextVersion() {
         return page.isEmpty() ? nextVersion : page.getFirst().version();
     }
 
-    /** The same as {@link #next(Duration)}, but waits as long as it takes. */
+    /** Like {@link #next(Duration)}, but without a timeout. */
     public KvChange next() throws InterruptedException {
         while (true) {
             Optional<KvChange> change = next(Duration.ofHours(1));
@@ -116,23 +120,24 @@ public final class KvWatch implements AutoCloseable {
     }
 
     /**
-     * Waits for a change, for a while; empty if none came.
+     * Waits for the next change; returns empty if none arrives within the timeout.
      *
      * @throws KvClientException with the code {@link #COMPACTED} if the next changes are no longer
-     *     kept; {@code INVALID_CF} if the column family is not there, or was not at the first
-     *     version; {@code CLOSED}; or another one if no node serves the watch for the client's
-     *     timeout: then this may be called again, and the watch continues
+     *     retained; {@code INVALID_CF} if the column family does not exist, or did not at the first
+     *     version; or {@code CLOSED}. Any other code means that no node served the watch within the
+     *     client's timeout and {@link RetryPolicy}; calling this method again then resumes the
+     *     watch
      */
     public Optional<KvChange> next(Duration timeout) throws InterruptedException {
-        long patience = timeout.compareTo(LONGEST) < 0 ? timeout.toNanos() : LONGEST.toNanos();
+        long timeoutNanos = timeout.compareTo(LONGEST) < 0 ? timeout.toNanos() : LONGEST.toNanos();
         long since = System.nanoTime();
         while (page.isEmpty()) {
             requireOpen();
             long now = System.nanoTime();
-            long left = patience - (now - since);
+            long left = timeoutNanos - (now - since);
             long pause = stream == null ? retryAtNanos - now : 0;
             if (pause > 0) {
-                arrivals.poll(
+                events.poll(
                         Math.max(0, Math.min(Math.min(left, pause), STEP_NANOS)),
                         TimeUnit.NANOSECONDS);
                 if (pause >= left && left <= STEP_NANOS) {
@@ -142,18 +147,18 @@ public final class KvWatch implements AutoCloseable {
             }
             WatchStream current = stream == null ? open() : stream;
             long quiet = silenceNanos - (now - silentSinceNanos);
-            WatchArrival arrival =
-                    arrivals.poll(Math.max(0, Math.min(left, quiet)), TimeUnit.NANOSECONDS);
+            WatchEvent event =
+                    events.poll(Math.max(0, Math.min(left, quiet)), TimeUnit.NANOSECONDS);
             requireOpen();
-            if (arrival != null) {
-                if (arrival.stream() == current) {
+            if (event != null) {
+                if (event.stream() == current) {
                     silentSinceNanos = System.nanoTime();
-                    take(current, arrival);
+                    onEvent(current, event);
                 }
             } else if (quiet <= left) {
-                moveOn(
+                failOver(
                         current,
-                        KvFailure.silence(KvErrorCode.UNAVAILABLE, "it says nothing", true));
+                        KvFailure.silence(KvErrorCode.UNAVAILABLE, "its stream has stalled", true));
             } else {
                 return Optional.empty();
             }
@@ -180,7 +185,7 @@ public final class KvWatch implements AutoCloseable {
                                 .setPrefix(proto(prefix))
                                 .setFromVersion(nextVersion)
                                 .build(),
-                        arrivals);
+                        events);
         stream = opened;
         if (closed) {
             opened.cancel();
@@ -188,15 +193,15 @@ public final class KvWatch implements AutoCloseable {
         return opened;
     }
 
-    private void take(WatchStream current, WatchArrival arrival) {
-        WatchReply reply = arrival.reply();
+    private void onEvent(WatchStream current, WatchEvent event) {
+        WatchReply reply = event.reply();
         if (reply == null) {
-            moveOn(current, Objects.requireNonNull(arrival.failure()));
+            failOver(current, Objects.requireNonNull(event.failure()));
             return;
         }
         failedAttempts = 0;
         if (reply.getThroughVersion() >= nextVersion) {
-            failures = 0;
+            failuresWithoutProgress = 0;
         }
         for (Change change : reply.getChangesList()) {
             page.add(
@@ -208,13 +213,14 @@ public final class KvWatch implements AutoCloseable {
                                     : Optional.empty()));
         }
         nextVersion = reply.getThroughVersion() + 1;
-        current.takesOneMore();
+        current.requestReply();
     }
 
     /**
-     * Continues at another node, unless the error is final or no node has answered for too long.
+     * Schedules a new stream at the next node. Throws if the error is permanent, or if the timeout
+     * or the attempt limit is reached.
      */
-    private void moveOn(WatchStream from, KvFailure failure) {
+    private void failOver(WatchStream from, KvFailure failure) {
         from.cancel();
         stream = null;
         requireOpen();
@@ -233,8 +239,9 @@ public final class KvWatch implements AutoCloseable {
             failedAttempts = 0;
             throw error;
         }
-        failures++;
-        retryAtNanos = now + TimeUnit.MILLISECONDS.toNanos(backoff.delayMillis(failures));
+        failuresWithoutProgress++;
+        retryAtNanos =
+                now + TimeUnit.MILLISECONDS.toNanos(backoff.delayMillis(failuresWithoutProgress));
     }
 
     private KvClientException error(KvFailure failure) {
@@ -250,14 +257,14 @@ public final class KvWatch implements AutoCloseable {
                 : new KvClientException(code, message, !failure.isAnswer());
     }
 
-    /** Ends it, and a wait for its next change. */
+    /** Cancels the watch, and makes a blocked {@link #next} throw. */
     @Override
     public void close() {
         closed = true;
         WatchStream current = stream;
         if (current != null) {
             current.cancel();
-            // For the thread that waits.
+            // Wakes the thread that is blocked in next().
             current.end();
         }
     }

@@ -14,7 +14,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * A range of the servers' entries, read page by page and merged with a transaction's own writes.
+ * Reads a range from the servers page by page, and merges it with a transaction's uncommitted
+ * writes.
  */
 final class MergedRange {
 
@@ -25,8 +26,10 @@ final class MergedRange {
     private final RangePage page;
 
     /**
-     * @param written the writes to single keys of the range; they are removed while they are merged
-     * @param cleared the ranges that the transaction removed, except for those keys
+     * @param written the transaction's writes to single keys in the range; the merge consumes this
+     *     map
+     * @param cleared the ranges that the transaction deleted; entries in {@code written} override
+     *     them
      */
     MergedRange(
             RangeQuery query,
@@ -49,8 +52,8 @@ final class MergedRange {
     }
 
     /**
-     * Enough entries for all that may be skipped, hidden by deletions or returned, and one more to
-     * learn whether there are others.
+     * The query for the next page. Its limit covers the entries that may be skipped, hidden by
+     * deletions or returned, plus one that shows whether there are more.
      */
     private RangeQuery pageOf(Bytes begin, Optional<Bytes> end) {
         long most = (long) query.offset() + query.limit() + written.size() + 1;

@@ -6,12 +6,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connections to a node, and the time of its last answer. A suspended process, or one behind a
- * dead link, refuses no connection; only its silence reveals it.
+ * The connections to one node, and how long it has left calls unanswered. A suspended process, or
+ * one behind a dead link, does not refuse connections, so only its silence reveals it.
  */
 final class NodeConnection {
 
-    /** For calls that the node answers itself, or refuses with the name of the leader. */
+    /**
+     * The connection for calls that the node must not forward: it answers them itself, or names the
+     * leader.
+     */
     private final KvConnection connection;
 
     /** Whether the node can be reached. */
@@ -19,14 +22,17 @@ final class NodeConnection {
 
     private final Supplier<KvConnection> connect;
 
-    /** For calls that the node may forward to the leader; null until there is one. */
+    /**
+     * The connection for calls that the node may forward to the leader; null until the first such
+     * call.
+     */
     private @Nullable KvConnection forwarding;
 
     private int unanswered;
     private long answeredNanos;
 
     /**
-     * @param connect makes a connection for calls that may be forwarded
+     * @param connect creates the connection for calls that may be forwarded
      */
     NodeConnection(KvConnection connection, Supplier<KvConnection> connect) {
         this.connection = connection;
@@ -34,7 +40,7 @@ final class NodeConnection {
         this.connect = connect;
     }
 
-    /** The connection for a call. */
+    /** The connection for a call that the node may forward, or for one that it must not. */
     synchronized KvConnection forCalls(boolean forwarded) {
         if (!forwarded) {
             return connection;
@@ -52,7 +58,7 @@ final class NodeConnection {
         unanswered++;
     }
 
-    /** The node answered, if only with a refusal. */
+    /** Records a response, which may be a refusal. */
     synchronized void onResponse() {
         unanswered--;
         answeredNanos = System.nanoTime();
@@ -60,16 +66,16 @@ final class NodeConnection {
     }
 
     /**
-     * A call ended without an answer.
+     * Records that a call failed without a response.
      *
-     * @param sent whether it was sent
+     * @param sent whether the request may have reached the node
      */
     synchronized void onNoResponse(boolean sent) {
         unanswered--;
         reach.unanswered(sent);
     }
 
-    /** Whether calls have waited for more than {@code nanos} while none was answered. */
+    /** Whether calls are in flight, and none has been answered for more than {@code nanos}. */
     synchronized boolean isSilentFor(long nanos) {
         return unanswered > 0 && System.nanoTime() - answeredNanos > nanos;
     }

@@ -33,7 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The requests of the client as messages of the protocol. */
+/** Converts between the client's types and the protocol's messages. */
 final class Requests {
 
     private Requests() {}
@@ -125,12 +125,12 @@ final class Requests {
 
         @Override
         public WriteRequest.Builder onRun(KvCommand.Run run) {
-            throw new IllegalArgumentException("only nodes make this command; use KvClient.call");
+            throw new IllegalArgumentException("only nodes create this command; use KvClient.call");
         }
 
         @Override
         public WriteRequest.Builder onTick(KvCommand.Tick tick) {
-            throw new IllegalArgumentException("only nodes make ticks");
+            throw new IllegalArgumentException("only nodes create time ticks");
         }
 
         @Override

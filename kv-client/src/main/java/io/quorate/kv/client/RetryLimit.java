@@ -3,15 +3,16 @@ package io.quorate.kv.client;
 import java.time.Duration;
 
 /**
- * The limit for repeating a transaction that conflicts.
+ * Limits the retries of one transaction after conflicts. The client's {@link RetryPolicy} sets the
+ * delays between them.
  *
- * @param attemptsMax how often it is run at most, from 1 up
+ * @param attemptsMax the maximum number of attempts; at least 1
  * @param deadline how long after the start of the first attempt another may start; each call within
  *     an attempt takes at most the client's timeout
  */
 public record RetryLimit(int attemptsMax, Duration deadline) {
 
-    /** 100 attempts, begun within 10 s. */
+    /** At most 100 attempts, all started within 10 s. */
     public static final RetryLimit DEFAULT = new RetryLimit(100, Duration.ofSeconds(10));
 
     public RetryLimit {

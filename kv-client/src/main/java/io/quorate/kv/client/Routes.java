@@ -12,21 +12,24 @@ import java.util.concurrent.TimeUnit;
  */
 final class Routes implements AutoCloseable {
 
-    /** How long a node may leave all calls unanswered until others are preferred. */
+    /** How long a node may leave all its calls unanswered before other nodes are preferred. */
     static final long SILENCE_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
 
-    /** After this time, the client asks a forwarding node again for the leader. */
+    /**
+     * How long calls go through a forwarding node before the client tries to reach the leader
+     * directly again.
+     */
     private static final long FORWARDED_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
 
     /**
-     * Where a try goes.
+     * The destination of one attempt.
      *
-     * @param forwarded whether the node may forward it to the leader
+     * @param forwarded whether the node may forward the call to the leader
      * @param sinceNanos when the route was chosen
      */
     record Route(String endpoint, boolean forwarded, long sinceNanos) {
 
-        /** To a node that answers itself, or names the leader. */
+        /** The route to a node that answers itself, or names the leader. */
         static Route to(String endpoint) {
             return new Route(endpoint, false, System.nanoTime());
         }
@@ -40,52 +43,52 @@ final class Routes implements AutoCloseable {
     private final KvClientConfig config;
     private final KvProtocol protocol;
     private final ConcurrentHashMap<String, NodeConnection> nodes = new ConcurrentHashMap<>();
-    private volatile Route begin;
+    private volatile Route preferred;
 
     Routes(KvClientConfig config) {
         this.config = config;
         this.protocol = KvProtocol.named(config.protocol());
         String first = config.endpoints().get(0);
-        this.begin = config.followLeader() ? Route.to(first) : Route.through(first);
+        this.preferred = config.followLeader() ? Route.to(first) : Route.through(first);
     }
 
-    /** Prepares the connection of the first call. */
+    /** Starts to open the connection that the first call will use. */
     void prepare() {
-        node(begin.endpoint()).forCalls(begin.forwarded()).prepare();
+        node(preferred.endpoint()).forCalls(preferred.forwarded()).prepare();
     }
 
     /** The route of a new call. */
     Route first() {
-        Route believed = begin;
+        Route route = preferred;
         if (!config.followLeader()) {
-            return believed;
+            return route;
         }
-        if (isSilent(believed.endpoint())) {
-            believed = Route.to(after(believed.endpoint()));
-            begin = believed;
+        if (isSilent(route.endpoint())) {
+            route = Route.to(after(route.endpoint()));
+            preferred = route;
         }
-        boolean isOld = System.nanoTime() - believed.sinceNanos() > FORWARDED_NANOS_MAX;
-        return believed.forwarded() && isOld ? Route.to(believed.endpoint()) : believed;
+        boolean isOld = System.nanoTime() - route.sinceNanos() > FORWARDED_NANOS_MAX;
+        return route.forwarded() && isOld ? Route.to(route.endpoint()) : route;
     }
 
-    /** The endpoint at which calls begin. */
+    /** The endpoint that new calls try first. */
     String target() {
-        return begin.endpoint();
+        return preferred.endpoint();
     }
 
-    /** Lets further calls begin with this way. */
+    /** Makes new calls try this route first. */
     void prefer(Route route) {
-        begin = route;
+        preferred = route;
     }
 
-    /** Lets further calls begin at another endpoint. */
+    /** Makes new calls start at the next endpoint, if they would start at this one. */
     void avoid(String endpoint) {
-        if (config.followLeader() && begin.endpoint().equals(endpoint)) {
-            begin = Route.to(after(endpoint));
+        if (config.followLeader() && preferred.endpoint().equals(endpoint)) {
+            preferred = Route.to(after(endpoint));
         }
     }
 
-    /** The next endpoint that is not silent; if all are, the next one. */
+    /** The next configured endpoint that is not silent; if all are silent, simply the next one. */
     String after(String endpoint) {
         List<String> endpoints = config.endpoints();
         int from = endpoints.indexOf(endpoint);
@@ -98,14 +101,15 @@ final class Routes implements AutoCloseable {
         return endpoints.get((from + 1) % endpoints.size());
     }
 
-    /** Whether the client was given this endpoint. */
+    /** Whether the endpoint is listed in the config. */
     boolean isConfigured(String endpoint) {
         return config.endpoints().contains(endpoint);
     }
 
     /**
-     * Whether a leader that was named can be called from here, with the client's token if it has
-     * one. Nodes name a leader that has fallen silent until another is elected.
+     * Whether it is worth following a redirect to this leader: it must be reachable from here, and
+     * the client must be allowed to send it the token. Nodes keep naming a failed leader until they
+     * elect a new one.
      */
     boolean isReachable(String leader) {
         KvSecurity security = config.security();

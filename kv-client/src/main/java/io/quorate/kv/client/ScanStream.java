@@ -7,19 +7,19 @@ import io.quorate.kv.protocol.KvStream;
 import io.quorate.kv.v1.RangeReply;
 import org.jspecify.annotations.Nullable;
 
-/** One stream of parts, from one node. */
+/** One stream of a scan's pages, from one node. */
 final class ScanStream implements KvSink<RangeReply> {
 
-    private final ScanParts owner;
+    private final ScanPages owner;
     private final String endpoint;
     private @Nullable KvStream opened;
 
-    /** The number of requested parts after the first ones. */
+    /** The number of pages requested in addition to the initial ones. */
     private int wanted;
 
     private boolean cancelled;
 
-    ScanStream(ScanParts owner, String endpoint) {
+    ScanStream(ScanPages owner, String endpoint) {
         this.owner = owner;
         this.endpoint = endpoint;
     }
@@ -28,25 +28,28 @@ final class ScanStream implements KvSink<RangeReply> {
         return endpoint;
     }
 
-    /** Takes the stream, which may have brought parts already. */
-    void follow(KvStream begun) {
+    /**
+     * Sets the stream's handle. Pages may have arrived before this, so it replays the requests and
+     * the cancellation that were made meanwhile.
+     */
+    void attach(KvStream handle) {
         boolean isCancelled;
         int more;
         synchronized (this) {
-            opened = begun;
+            opened = handle;
             isCancelled = cancelled;
             more = wanted;
         }
         for (int i = 0; i < more; i++) {
-            begun.wake();
+            handle.wake();
         }
         if (isCancelled) {
-            begun.cancel();
+            handle.cancel();
         }
     }
 
-    /** Requests one more part. */
-    void askForMore() {
+    /** Requests one more page. */
+    void requestPage() {
         KvStream current;
         synchronized (this) {
             current = opened;
@@ -74,8 +77,8 @@ final class ScanStream implements KvSink<RangeReply> {
     }
 
     @Override
-    public void send(RangeReply part) {
-        owner.take(this, part);
+    public void send(RangeReply page) {
+        owner.onPage(this, page);
     }
 
     @Override
@@ -85,6 +88,6 @@ final class ScanStream implements KvSink<RangeReply> {
 
     @Override
     public void fail(KvFailure problem) {
-        owner.failed(this, problem);
+        owner.onStreamFailed(this, problem);
     }
 }

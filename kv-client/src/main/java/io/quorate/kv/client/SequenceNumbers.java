@@ -7,48 +7,49 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The numbers of the commands of one session. Those that are open stay within the window that a
- * session allows. Can be used by many threads.
+ * Assigns sequence numbers to the commands of one session, and keeps the unfinished ones within the
+ * window that the servers allow. Thread-safe.
  */
 final class SequenceNumbers {
 
     private final TreeSet<Long> open = new TreeSet<>();
     private final ArrayDeque<CompletableFuture<Long>> queue = new ArrayDeque<>();
     private long last;
-    private boolean handingOut;
+    private boolean assigning;
 
-    /** The next number, as soon as the window reaches it. */
+    /** Completes with the next sequence number, as soon as it is within the window. */
     CompletableFuture<Long> next() {
         CompletableFuture<Long> number = new CompletableFuture<>();
         synchronized (this) {
             queue.add(number);
         }
-        handOut();
+        assignNumbers();
         return number;
     }
 
-    /** The command with this number is not sent again. */
+    /** Records that the command with this number will not be sent again. */
     void end(long number) {
         synchronized (this) {
             open.remove(number);
         }
-        handOut();
+        assignNumbers();
     }
 
-    /** No command up to this number is sent again. */
+    /** The highest number up to which no command will be sent again. */
     synchronized long acknowledged() {
         return open.isEmpty() ? last : open.first() - 1;
     }
 
     /**
-     * Only one thread at a time hands out, in a loop: callbacks that end commands would recurse.
+     * Completes waiting futures. Only one thread does so at a time, in a loop, because a callback
+     * may finish a command and would otherwise recurse.
      */
-    private void handOut() {
+    private void assignNumbers() {
         synchronized (this) {
-            if (handingOut) {
+            if (assigning) {
                 return;
             }
-            handingOut = true;
+            assigning = true;
         }
         while (true) {
             @Nullable CompletableFuture<Long> first;
@@ -57,7 +58,7 @@ final class SequenceNumbers {
                 boolean free = last - acknowledged() < SessionCall.SEQUENCES_OPEN_MAX;
                 first = free ? queue.poll() : null;
                 if (first == null) {
-                    handingOut = false;
+                    assigning = false;
                     return;
                 }
                 number = ++last;

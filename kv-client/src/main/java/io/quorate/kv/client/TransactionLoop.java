@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
-/** Runs a transaction until it commits, from its reads on each time, within a limit. */
+/** Runs a transaction's body again after each conflict, until it commits or reaches its limit. */
 final class TransactionLoop {
 
     private final KvClient client;
@@ -55,7 +55,7 @@ final class TransactionLoop {
         }
     }
 
-    /** The same in the thread of the caller: the body may block. */
+    /** Like {@link #run}, but on the caller's thread, so the body may block. */
     <T> Committed<T> runNow(Function<KvTransaction, T> body) {
         while (true) {
             attempts++;

@@ -11,22 +11,22 @@ import io.quorate.kv.v1.WatchRequest;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
-/** One call of a watch, to one node. It requests one reply for each that is taken. */
+/** One stream of a watch, from one node. It requests a new reply for each one that is consumed. */
 final class WatchStream implements KvSink<WatchReply> {
 
-    /** How many replies may wait to be taken. */
+    /** The maximum number of buffered replies. */
     private static final int REPLIES_MAX = 4;
 
-    private final Queue<WatchArrival> arrivals;
+    private final Queue<WatchEvent> events;
     private volatile @Nullable KvStream stream;
 
-    private WatchStream(Queue<WatchArrival> arrivals) {
-        this.arrivals = arrivals;
+    private WatchStream(Queue<WatchEvent> events) {
+        this.events = events;
     }
 
     static WatchStream open(
-            KvConnection connection, WatchRequest request, Queue<WatchArrival> arrivals) {
-        WatchStream opened = new WatchStream(arrivals);
+            KvConnection connection, WatchRequest request, Queue<WatchEvent> events) {
+        WatchStream opened = new WatchStream(events);
         opened.stream = connection.open(KvMethod.WATCH, request, REPLIES_MAX, opened);
         return opened;
     }
@@ -38,12 +38,12 @@ final class WatchStream implements KvSink<WatchReply> {
 
     @Override
     public void send(WatchReply reply) {
-        arrivals.add(new WatchArrival(this, reply, null));
+        events.add(new WatchEvent(this, reply, null));
     }
 
     @Override
     public void fail(KvFailure failure) {
-        arrivals.add(new WatchArrival(this, null, failure));
+        events.add(new WatchEvent(this, null, failure));
     }
 
     @Override
@@ -51,7 +51,7 @@ final class WatchStream implements KvSink<WatchReply> {
         fail(KvFailure.silence(KvErrorCode.UNAVAILABLE, "it ended the call", true));
     }
 
-    void takesOneMore() {
+    void requestReply() {
         KvStream current = stream;
         if (current != null) {
             current.wake();

@@ -14,7 +14,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The writes of a transaction before its commit, as its own reads see them. */
+/** The uncommitted writes of a transaction, indexed so that its own reads can see them. */
 final class WriteBuffer {
 
     private static final NavigableMap<Bytes, Optional<Bytes>> NOTHING = new TreeMap<>();
@@ -22,10 +22,10 @@ final class WriteBuffer {
     private final List<Mutation> mutations = new ArrayList<>();
     private final Map<String, TreeMap<Bytes, Optional<Bytes>>> written = new HashMap<>();
 
-    /** Ranges that were removed; keys in them that were set since are in {@link #written}. */
+    /** The deleted ranges. Keys that were set in them afterwards are in {@link #written}. */
     private final KeyRanges cleared = new KeyRanges();
 
-    /** Keys that get a versionstamp, in key or value; its value is unknown until the commit. */
+    /** The keys whose key or value will get a versionstamp, which is unknown until the commit. */
     private final KeyRanges unreadable = new KeyRanges();
 
     void add(Mutation mutation) {
@@ -91,9 +91,9 @@ final class WriteBuffer {
     }
 
     /**
-     * A copy of the writes to single keys of a range so far.
+     * A copy of the writes to single keys within a range.
      *
-     * @throws KvException if the range has a versionstamp that is not known yet
+     * @throws KvException if the range overlaps a key that will get a versionstamp
      */
     NavigableMap<Bytes, Optional<Bytes>> range(KeyRange range) {
         requireReadable(range);
@@ -107,7 +107,7 @@ final class WriteBuffer {
                 : all.tailMap(range.begin(), true);
     }
 
-    /** A copy of the ranges that were removed so far. */
+    /** A copy of the deleted ranges. */
     KeyRanges cleared() {
         KeyRanges copy = new KeyRanges();
         cleared.list().forEach(copy::add);

@@ -1,6 +1,6 @@
 /**
- * The client of the key-value server: it finds the leader, repeats calls that are safe to repeat,
- * and reports for each write whether it happened, did not happen, or may have happened.
+ * The client of the key-value server. It finds the leader, retries the calls that are safe to
+ * retry, and reports for each write whether it took effect, did not, or may have.
  */
 @NullMarked
 package io.quorate.kv.client;

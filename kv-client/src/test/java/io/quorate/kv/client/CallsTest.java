@@ -63,7 +63,7 @@ class CallsTest {
     }
 
     @Test
-    void exceptionInALaterTryEndsTheCall() {
+    void exceptionInARetryEndsTheCall() {
         try (ScriptedNode node = new ScriptedNode("calls:2", sink -> {});
                 Calls calls = calls(node.address(), Duration.ofMillis(300))) {
             node.silences = 1;
@@ -145,7 +145,7 @@ class CallsTest {
     }
 
     @Test
-    void whatANodeSaidTellsMoreThanTheSilenceOfAnother() {
+    void refusalOfOneNodeIsReportedRatherThanTheSilenceOfAnother() {
         try (ScriptedNode node = new ScriptedNode("outside:7", sink -> {});
                 Calls calls = calls(List.of(node.address(), "no host:3"), Duration.ofMillis(300))) {
             node.refusal =
@@ -162,7 +162,7 @@ class CallsTest {
     }
 
     @Test
-    void lastTryWithoutTimeDoesNotHideThatNoNodeWasReached() {
+    void lastAttemptWithoutTimeDoesNotHideThatNoNodeWasReached() {
         try (ScriptedNode node = new ScriptedNode("calls:4", sink -> {});
                 Calls calls = calls(node.address(), Duration.ofMillis(100))) {
             node.silences = 1;
@@ -249,7 +249,7 @@ class CallsTest {
                     ChangeEngineRequest.newBuilder().setEngine("paxos");
             EngineCalls engine = new EngineCalls(calls);
             // Loads the classes, which would otherwise use up the time of the change.
-            engine.present(calls.deadline());
+            engine.current(calls.deadline());
             assertThatThrownBy(() -> engine.change(change)).isInstanceOf(KvClientException.class);
             assertThat(node.versions).hasValue(1);
         }
@@ -257,7 +257,7 @@ class CallsTest {
 
     /** As after a leader has taken a command that is too large for the next one. */
     @Test
-    void limitOfANodeSettlesNoEarlierTry() {
+    void limitOfANodeSettlesNoEarlierAttempt() {
         try (ScriptedNode dying = new ScriptedNode("unsettled:1", sink -> {});
                 ScriptedNode next = new ScriptedNode("unsettled:2", sink -> {});
                 Calls calls =

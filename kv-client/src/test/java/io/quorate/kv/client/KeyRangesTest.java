@@ -16,7 +16,7 @@ class KeyRangesTest {
     private static final int KEYS = 12;
 
     @Property(tries = 3000)
-    void holdExactlyTheKeysOfTheRangesInNoMorePiecesThanNeeded(@ForAll long seed) {
+    void holdExactlyTheKeysOfTheRangesInTheFewestRanges(@ForAll long seed) {
         Random random = new Random(seed);
         KeyRanges ranges = new KeyRanges();
         BitSet model = new BitSet();

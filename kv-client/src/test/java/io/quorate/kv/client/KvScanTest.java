@@ -63,14 +63,14 @@ class KvScanTest {
         return new Calls(new KvClientConfig(addresses, timeout, true, "scripted"));
     }
 
-    private static KvScan scan(Calls calls, Duration patience) {
+    private static KvScan scan(Calls calls, Duration silenceTimeout) {
         RangeRequest request =
                 RangeRequest.newBuilder()
                         .setColumnFamily("default")
                         .setOffset(3)
                         .setLimit(9)
                         .build();
-        return new KvScan(calls, request, ReadMode.LINEARIZABLE, patience.toNanos());
+        return new KvScan(calls, request, ReadMode.LINEARIZABLE, silenceTimeout.toNanos());
     }
 
     private static List<String> keys(CompletableFuture<List<KvEntry>> part) throws Exception {

@@ -73,7 +73,7 @@ class KvWatchTest {
     }
 
     @Test
-    void briefWaitEndsInTimeThoughTheNextTryIsLater() throws InterruptedException {
+    void shortWaitEndsInTimeThoughTheNextAttemptIsLater() throws InterruptedException {
         try (ScriptedNode node = new ScriptedNode("node:1", KvWatchTest::refuse);
                 Calls calls = calls(node);
                 KvWatch watch = watch(calls, LONG)) {

@@ -48,7 +48,7 @@ final class CallContext implements ServerInterceptor {
         if (closing && call.getMethodDescriptor().getType() != MethodType.BIDI_STREAMING) {
             return refuse(
                     call,
-                    ErrorDetails.status(
+                    GrpcErrors.status(
                             KvFailure.answer(
                                             KvErrorCode.UNAVAILABLE,
                                             "the node is shutting down",
@@ -92,16 +92,16 @@ final class CallContext implements ServerInterceptor {
 
     /** Answers a unary call when {@code result} completes. */
     static <A extends Message> void reply(StreamObserver<A> observer, CompletionStage<A> result) {
-        ServedConnection.Answer unread = connection().new Answer();
+        ServedConnection.UnreadBytes unread = connection().new UnreadBytes();
         ServerCallStreamObserver<A> call = (ServerCallStreamObserver<A>) observer;
-        call.setOnCloseHandler(unread::over);
-        call.setOnCancelHandler(unread::over);
+        call.setOnCloseHandler(unread::close);
+        call.setOnCancelHandler(unread::close);
         result.whenComplete(
                 (reply, failure) -> {
                     if (failure != null) {
-                        call.onError(ErrorDetails.status(KvFailure.of(failure).detail()));
-                    } else if (!unread.fits(reply.getSerializedSize())) {
-                        call.onError(ErrorDetails.status(Overload.UNREAD.insteadOf(reply)));
+                        call.onError(GrpcErrors.status(KvFailure.of(failure).detail()));
+                    } else if (!unread.reserve(reply.getSerializedSize())) {
+                        call.onError(GrpcErrors.status(Overload.UNREAD.insteadOf(reply)));
                     } else {
                         call.onNext(reply);
                         call.onCompleted();
@@ -113,7 +113,8 @@ final class CallContext implements ServerInterceptor {
     static <A extends Message> void stream(
             StreamObserver<A> observer, Function<KvSink<A>, KvStream> open) {
         GrpcSink<A> sink =
-                new GrpcSink<>((ServerCallStreamObserver<A>) observer, connection().new Answer());
-        sink.follow(open.apply(sink));
+                new GrpcSink<>(
+                        (ServerCallStreamObserver<A>) observer, connection().new UnreadBytes());
+        sink.attach(open.apply(sink));
     }
 }

@@ -33,8 +33,8 @@ final class CallHeaders {
     }
 
     /**
-     * The token in the headers; an invalid one if the header has another form. An empty one counts
-     * as absent: callers without a token may send it.
+     * The bearer token in the headers. A header of another scheme yields an invalid token. A blank
+     * token counts as absent, since clients without a token may send one.
      */
     static Optional<KvToken> token(Metadata headers) {
         @Nullable String text = headers.get(AUTHORIZATION);

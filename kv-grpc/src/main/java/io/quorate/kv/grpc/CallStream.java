@@ -28,30 +28,34 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stream that carries many calls of one connection. Calls that arrive while it writes form the
- * next batch.
+ * The client side of the bidirectional stream that carries many calls of one connection. Calls that
+ * are submitted during a write form the next batch.
  *
- * <p>It takes calls once the node has shown that it serves such streams. When it ends, calls that
- * it has not sent are made as single calls; those that it has sent may have had an effect.
+ * <p>It accepts calls once the node's response headers show that the node supports the stream. When
+ * the stream ends, unsent calls fall back to unary calls, and sent calls fail with an unknown
+ * outcome.
  *
- * <p>All but the queue of new calls belongs to one event loop.
+ * <p>The state is confined to one event loop, except where a method is marked for any thread.
  */
 final class CallStream extends ClientCall.Listener<byte[]> {
 
     private enum State {
         OPENING,
         OPEN,
-        OVER
+        CLOSED
     }
 
     private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
-    /** After this time, a node without such streams is asked again: it may have been upgraded. */
-    private static final long UNKNOWN_NANOS = TimeUnit.SECONDS.toNanos(30);
+    /**
+     * How long to wait before trying again at a node that does not support the stream; it may have
+     * been upgraded by then.
+     */
+    private static final long RETRY_UNSUPPORTED_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    private static final long REFUSED_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long RETRY_REFUSED_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private static final int ALONE_NEXT = 100;
+    private static final int UNARY_CALLS_AFTER_LARGE_REPLY = 100;
 
     private final EventLoop loop;
     private final String node;
@@ -60,12 +64,12 @@ final class CallStream extends ClientCall.Listener<byte[]> {
     private final Callbacks callbacks;
     private final PendingCalls<StreamedCall<?, ?>> calls;
 
-    /** By method, the number of next calls to make as single calls. */
-    private final Map<KvMethod<?, ?>, Integer> aloneNext = new ConcurrentHashMap<>();
+    /** For each method, how many of the next calls bypass the stream. */
+    private final Map<KvMethod<?, ?>, Integer> unaryCallsLeft = new ConcurrentHashMap<>();
 
     private volatile State state = State.OPENING;
 
-    /** Since when another stream may take its place, once it is over. */
+    /** The earliest time at which a new stream may replace this one, once it has closed. */
     private volatile long replaceableNanos;
 
     private long callsAtLastIdleCheck;
@@ -75,51 +79,52 @@ final class CallStream extends ClientCall.Listener<byte[]> {
             Channel channel,
             EventLoop loop,
             Callbacks callbacks,
-            Consumer<StreamedCall<?, ?>> alone) {
+            Consumer<StreamedCall<?, ?>> sendUnary) {
         this.loop = loop;
         this.node = channel.authority();
 
         this.callbacks = callbacks;
 
-        this.stream = channel.newCall(Batches.STREAM, CallOptions.DEFAULT.withExecutor(loop));
-        this.calls = new PendingCalls<>(loop, callbacks, this::send, alone);
+        this.stream = channel.newCall(BatchCodec.STREAM, CallOptions.DEFAULT.withExecutor(loop));
+        this.calls = new PendingCalls<>(loop, callbacks, this::send, sendUnary);
     }
 
     /**
-     * Begins to open a stream.
+     * Starts to open a stream.
      *
-     * @param callbacks runs the callbacks of callers
-     * @param alone makes a call without a stream
+     * @param callbacks completes the callers' futures
+     * @param sendUnary makes a call as a unary call instead
      */
     static CallStream open(
             Channel channel,
             EventLoop loop,
             Callbacks callbacks,
-            Consumer<StreamedCall<?, ?>> alone) {
-        CallStream made = new CallStream(channel, loop, callbacks, alone);
-        loop.execute(made::begin);
-        return made;
+            Consumer<StreamedCall<?, ?>> sendUnary) {
+        CallStream opened = new CallStream(channel, loop, callbacks, sendUnary);
+        loop.execute(opened::begin);
+        return opened;
     }
 
-    // ---- by any thread ----
+    // ---- any thread ----
 
-    /** Whether it takes calls. */
+    /** Whether the stream accepts calls. */
     boolean isOpen() {
         return state == State.OPEN;
     }
 
     /**
-     * Whether this stream carries a call of a method. After a reply that was too large for the
-     * stream, the next calls of that method are single calls: otherwise the node would handle each
-     * of them twice.
+     * Whether the next call of a method should use the stream. After a reply that was too large for
+     * it, the next calls of that method are unary: otherwise the node would execute each of them
+     * twice.
      */
-    boolean takes(KvMethod<?, ?> method) {
-        return aloneNext.computeIfPresent(method, (m, left) -> left == 1 ? null : left - 1) == null;
+    boolean accepts(KvMethod<?, ?> method) {
+        return unaryCallsLeft.computeIfPresent(method, (m, left) -> left == 1 ? null : left - 1)
+                == null;
     }
 
-    /** Whether it is over, and another one may be tried. */
+    /** Whether the stream has closed, and a new one may be opened. */
     boolean isReplaceable() {
-        return state == State.OVER && System.nanoTime() - replaceableNanos >= 0;
+        return state == State.CLOSED && System.nanoTime() - replaceableNanos >= 0;
     }
 
     /** Makes a call; the result is that of {@link GrpcConnection#call}. */
@@ -130,23 +135,23 @@ final class CallStream extends ClientCall.Listener<byte[]> {
         return call.future();
     }
 
-    // ---- by the event loop ----
+    // ---- event loop only ----
 
     private void begin() {
         try {
             stream.start(this, new Metadata());
             stream.request(2);
         } catch (RuntimeException e) {
-            // As where a call cannot begin: see GrpcConnection.
+            // The channel may throw while it reconnects; see GrpcConnection.notStarted.
             onClose(Status.fromThrowable(e), new Metadata());
         }
     }
 
     private void send() {
         while (!calls.unsent().isEmpty() && stream.isReady()) {
-            List<StreamedCall<?, ?>> batch = Batches.gather(calls.unsent());
+            List<StreamedCall<?, ?>> batch = BatchCodec.gather(calls.unsent());
             batch.forEach(calls::markSent);
-            stream.sendMessage(Batches.write(batch));
+            stream.sendMessage(BatchCodec.write(batch));
         }
     }
 
@@ -161,23 +166,23 @@ final class CallStream extends ClientCall.Listener<byte[]> {
             state = State.OPEN;
             idleCheck =
                     loop.scheduleWithFixedDelay(
-                            this::endIfIdle, IDLE_NANOS, IDLE_NANOS, TimeUnit.NANOSECONDS);
+                            this::closeIfIdle, IDLE_NANOS, IDLE_NANOS, TimeUnit.NANOSECONDS);
         }
     }
 
-    /** An open stream would keep the connection open for ever. */
-    private void endIfIdle() {
+    /** Closes an idle stream, which would otherwise keep the connection open forever. */
+    private void closeIfIdle() {
         if (callsAtLastIdleCheck == calls.acceptedCount() && calls.isEmpty()) {
-            leave();
+            halfClose();
         }
         callsAtLastIdleCheck = calls.acceptedCount();
     }
 
-    /** Accepts and sends no further calls; calls that were sent may still be answered. */
-    private void leave() {
-        if (state != State.OVER) {
+    /** Half-closes the stream. Calls that were sent can still be answered. */
+    private void halfClose() {
+        if (state != State.CLOSED) {
             replaceableNanos = System.nanoTime();
-            state = State.OVER;
+            state = State.CLOSED;
             stream.halfClose();
         }
         calls.stopSending();
@@ -186,7 +191,7 @@ final class CallStream extends ClientCall.Listener<byte[]> {
     @Override
     public void onMessage(byte[] batch) {
         try {
-            Batches.read(batch, this::readAnswer, this::readEnd);
+            BatchCodec.read(batch, this::readAnswer, this::readEndsAfter);
             stream.request(1);
         } catch (IOException e) {
             stream.cancel("an answer cannot be read", e);
@@ -213,15 +218,19 @@ final class CallStream extends ClientCall.Listener<byte[]> {
                 default -> in.skipField(tag);
             }
         }
-        // An abandoned call may still be answered.
+        // The answer may be for a call that has timed out.
         StreamedCall<?, ?> call = calls.findSent(id);
         if (call != null) {
-            take(call, result, message);
+            complete(call, result, message);
         }
     }
 
-    /** Ends a call. If its answer cannot be read, it stays among the sent calls. */
-    private void take(StreamedCall<?, ?> call, int result, ByteString message) throws IOException {
+    /**
+     * Completes a call. If its answer cannot be parsed, the call stays pending, and fails when the
+     * stream closes.
+     */
+    private void complete(StreamedCall<?, ?> call, int result, ByteString message)
+            throws IOException {
         switch (result) {
             case Answer.REPLY_FIELD_NUMBER -> {
                 call.parseReply(message);
@@ -232,19 +241,19 @@ final class CallStream extends ClientCall.Listener<byte[]> {
                 calls.complete(call);
             }
             case Answer.ALONE_FIELD_NUMBER -> {
-                aloneNext.put(call.method, ALONE_NEXT);
+                unaryCallsLeft.put(call.method, UNARY_CALLS_AFTER_LARGE_REPLY);
                 calls.withdraw(call);
             }
             default -> throw new IOException("an answer without a result");
         }
     }
 
-    private boolean readEnd(int tag, CodedInputStream in) throws IOException {
+    private boolean readEndsAfter(int tag, CodedInputStream in) throws IOException {
         if (WireFormat.getTagFieldNumber(tag) != AnswerBatch.ENDS_AFTER_FIELD_NUMBER) {
             return false;
         }
         long last = in.readUInt64();
-        leave();
+        halfClose();
         calls.withdrawIf(call -> call.id() > last);
         return true;
     }
@@ -253,13 +262,16 @@ final class CallStream extends ClientCall.Listener<byte[]> {
     public void onClose(Status status, Metadata trailers) {
         long wait = 0;
         if (state == State.OPENING) {
-            wait = status.getCode() == Status.Code.UNIMPLEMENTED ? UNKNOWN_NANOS : REFUSED_NANOS;
+            wait =
+                    status.getCode() == Status.Code.UNIMPLEMENTED
+                            ? RETRY_UNSUPPORTED_NANOS
+                            : RETRY_REFUSED_NANOS;
         }
         replaceableNanos = System.nanoTime() + wait;
-        state = State.OVER;
+        state = State.CLOSED;
         if (idleCheck != null) {
             idleCheck.cancel(false);
         }
-        calls.close(ErrorDetails.silence(status, true, node));
+        calls.close(GrpcErrors.silence(status, true, node));
     }
 }

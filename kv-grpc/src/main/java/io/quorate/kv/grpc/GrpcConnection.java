@@ -37,28 +37,34 @@ final class GrpcConnection implements KvConnection {
 
     private static final int MESSAGE_BYTES_MAX = 64 << 20;
 
-    /** Short, since a node may name a leader at an address that leads nowhere from here. */
+    /**
+     * The connect timeout. It is short because a node may name a leader whose address is
+     * unreachable from here.
+     */
     private static final int CONNECT_MILLIS_MAX = 3_000;
 
-    /** A larger request is a single call: in the stream, it would delay the calls behind it. */
+    /**
+     * A larger request is sent as a unary call, since it would delay the calls behind it in the
+     * stream.
+     */
     private static final int STREAMED_BYTES_MAX = 16 << 10;
 
-    private static final long END_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
+    private static final long CLOSE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final EventLoop loop;
     private final Callbacks callbacks = new Callbacks();
     private final ManagedChannel channel;
 
-    /** The channel, with the headers that each call has. */
+    /** The channel, wrapped to attach the headers to each call. */
     private final Channel calls;
 
-    /** The last stream that was opened for many calls; null if there was none. */
+    /** The most recent shared stream; null if none was opened yet. */
     private volatile @Nullable CallStream stream;
 
     private boolean closed;
 
     GrpcConnection(String endpoint, KvSecurity security) {
-        this(endpoint, security, Loops.acquire());
+        this(endpoint, security, EventLoops.acquire());
     }
 
     private GrpcConnection(String endpoint, KvSecurity security, EventLoop loop) {
@@ -69,7 +75,7 @@ final class GrpcConnection implements KvConnection {
      * @param headers the headers of each call
      */
     GrpcConnection(ManagedChannel channel, Metadata headers) {
-        this(channel, headers, Loops.acquire());
+        this(channel, headers, EventLoops.acquire());
     }
 
     private GrpcConnection(ManagedChannel channel, Metadata headers, EventLoop loop) {
@@ -83,8 +89,9 @@ final class GrpcConnection implements KvConnection {
     }
 
     /**
-     * Makes a call that the caller's context does not end. In an application that serves gRPC
-     * itself that context ends with the call it serves, and the stream carries the calls of others.
+     * Creates a call in the root context. If the application is itself a gRPC server, the caller's
+     * context is cancelled when its own call ends, which must not cancel a stream that other
+     * callers share.
      */
     private static <Q, A> ClientCall<Q, A> newCall(
             MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
@@ -112,19 +119,19 @@ final class GrpcConnection implements KvConnection {
                             .orElseGet(InsecureChannelCredentials::create);
             return NettyChannelBuilder.forTarget(HostResolver.target(endpoint), credentials)
                     .eventLoopGroup(loop)
-                    .channelType(Loops.channelType())
+                    .channelType(EventLoops.channelType())
                     .maxInboundMessageSize(MESSAGE_BYTES_MAX)
                     .keepAliveTime(30, TimeUnit.SECONDS)
                     .build();
         } catch (RuntimeException e) {
-            Loops.release();
+            EventLoops.release();
             throw e;
         }
     }
 
     /**
-     * Makes a call over the shared stream, if there is one. Until then, and if the node does not
-     * support such streams, it is a single call.
+     * Sends the call over the shared stream if that is open. Until then, or if the node does not
+     * support the stream, it makes a unary call.
      */
     @Override
     public <Q extends Message, A extends Message> CompletableFuture<A> call(
@@ -132,10 +139,10 @@ final class GrpcConnection implements KvConnection {
         CallStream shared = stream;
         if (shared == null || !shared.isOpen()) {
             openStream(shared);
-        } else if (request.getSerializedSize() <= STREAMED_BYTES_MAX && shared.takes(method)) {
+        } else if (request.getSerializedSize() <= STREAMED_BYTES_MAX && shared.accepts(method)) {
             return shared.call(method, request, timeoutNanos);
         }
-        return callAlone(method, request, timeoutNanos);
+        return callUnary(method, request, timeoutNanos);
     }
 
     /** Whether small calls share a stream. */
@@ -149,15 +156,18 @@ final class GrpcConnection implements KvConnection {
                 && channel.getState(false) == ConnectivityState.READY) {
             synchronized (this) {
                 if (stream == last && !closed) {
-                    stream = CallStream.open(calls, loop, callbacks, this::callAlone);
+                    stream = CallStream.open(calls, loop, callbacks, this::callUnary);
                 }
             }
         }
     }
 
-    /** Makes a call that was meant for the stream. It may end at once, in the event loop. */
-    private <Q extends Message, A extends Message> void callAlone(StreamedCall<Q, A> call) {
-        callAlone(call.method, call.request, call.deadlineNanos() - System.nanoTime())
+    /**
+     * Sends a call that the stream has handed back as a unary call. It may fail at once on the
+     * event loop, so its future is completed on a callback thread.
+     */
+    private <Q extends Message, A extends Message> void callUnary(StreamedCall<Q, A> call) {
+        callUnary(call.method, call.request, call.deadlineNanos() - System.nanoTime())
                 .whenComplete(
                         (reply, failure) -> {
                             if (failure == null) {
@@ -170,15 +180,15 @@ final class GrpcConnection implements KvConnection {
                         });
     }
 
-    private <Q extends Message, A extends Message> CompletableFuture<A> callAlone(
+    private <Q extends Message, A extends Message> CompletableFuture<A> callUnary(
             KvMethod<Q, A> method, Q request, long timeoutNanos) {
-        SentMark mark = new SentMark();
+        SentTracer tracer = new SentTracer();
         CallOptions options =
                 CallOptions.DEFAULT
                         .withDeadlineAfter(timeoutNanos, TimeUnit.NANOSECONDS)
-                        .withStreamTracerFactory(mark);
-        CompletableFuture<A> answer = new CompletableFuture<>();
-        StreamObserver<A> taker =
+                        .withStreamTracerFactory(tracer);
+        CompletableFuture<A> result = new CompletableFuture<>();
+        StreamObserver<A> observer =
                 new StreamObserver<>() {
                     private @Nullable A reply;
 
@@ -189,38 +199,38 @@ final class GrpcConnection implements KvConnection {
 
                     @Override
                     public void onError(Throwable failure) {
-                        answer.completeExceptionally(
-                                ErrorDetails.failure(failure, mark.isSent(), channel.authority()));
+                        result.completeExceptionally(
+                                GrpcErrors.failure(failure, tracer.isSent(), channel.authority()));
                     }
 
                     @Override
                     public void onCompleted() {
-                        answer.complete(reply);
+                        result.complete(reply);
                     }
                 };
         ClientCall<Q, A> call = calls.newCall(GrpcMethods.of(method), options);
         try {
-            ClientCalls.asyncUnaryCall(call, request, taker);
+            ClientCalls.asyncUnaryCall(call, request, observer);
         } catch (RuntimeException e) {
-            taker.onError(notStarted(e));
+            observer.onError(notStarted(e));
         }
-        if (!answer.isDone() && channel.getState(false) != ConnectivityState.READY) {
+        if (!result.isDone() && channel.getState(false) != ConnectivityState.READY) {
             CompletableFuture.delayedExecutor(CONNECT_MILLIS_MAX, TimeUnit.MILLISECONDS)
-                    .execute(() -> giveUpUnlessSent(call, mark));
+                    .execute(() -> cancelUnlessSent(call, tracer));
         }
-        return answer;
+        return result;
     }
 
-    private static void giveUpUnlessSent(ClientCall<?, ?> call, SentMark mark) {
-        if (!mark.isSent()) {
+    private static void cancelUnlessSent(ClientCall<?, ?> call, SentTracer tracer) {
+        if (!tracer.isSent()) {
             call.cancel("no connection within " + CONNECT_MILLIS_MAX + " ms", null);
         }
     }
 
     /**
-     * A channel throws if it cannot begin a call. That happens while another thread makes it
-     * connect again: the call found the host's name resolved, and is refused because resolution has
-     * begun again.
+     * The status for a call that the channel refused to start. This happens while another thread
+     * makes the channel reconnect: the call saw a resolved name, but name resolution has restarted
+     * since.
      */
     private static StatusException notStarted(RuntimeException failure) {
         return Status.UNAVAILABLE
@@ -249,7 +259,7 @@ final class GrpcConnection implements KvConnection {
         GrpcMethods.of(KvMethod.WRITE);
     }
 
-    /** Left to itself, a channel may wait for minutes. */
+    /** Skips the channel's own reconnect backoff, which can last minutes. */
     @Override
     public void reconnect() {
         if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
@@ -268,10 +278,13 @@ final class GrpcConnection implements KvConnection {
         }
     }
 
-    /** A channel uses its thread until it has ended, also to take a name that was looked up. */
+    /**
+     * Releases the event loop once the channel has terminated. Until then the channel still needs
+     * it, for example for a pending name lookup.
+     */
     private void releaseLoop(long closedNanos) {
-        if (channel.isTerminated() || System.nanoTime() - closedNanos > END_NANOS_MAX) {
-            Loops.release();
+        if (channel.isTerminated() || System.nanoTime() - closedNanos > CLOSE_TIMEOUT_NANOS) {
+            EventLoops.release();
         } else {
             loop.schedule(() -> releaseLoop(closedNanos), 10, TimeUnit.MILLISECONDS);
         }
@@ -279,6 +292,6 @@ final class GrpcConnection implements KvConnection {
 
     @Override
     public void awaitEnd() throws InterruptedException {
-        channel.awaitTermination(END_NANOS_MAX, TimeUnit.NANOSECONDS);
+        channel.awaitTermination(CLOSE_TIMEOUT_NANOS, TimeUnit.NANOSECONDS);
     }
 }

@@ -50,7 +50,8 @@ final class GrpcFrontEnd implements KvFrontEnd {
         this.host = context.host();
         this.connections = new ServedConnections(limits);
         this.threads =
-                Loops.threads("kv-grpc", Math.max(2, Runtime.getRuntime().availableProcessors()));
+                EventLoops.create(
+                        "kv-grpc", Math.max(2, Runtime.getRuntime().availableProcessors()));
         try {
             this.server =
                     NettyServerBuilder.forAddress(
@@ -58,7 +59,7 @@ final class GrpcFrontEnd implements KvFrontEnd {
                                     credentials(context))
                             .bossEventLoopGroup(threads)
                             .workerEventLoopGroup(threads)
-                            .channelType(Loops.serverChannelType())
+                            .channelType(EventLoops.serverChannelType())
                             .directExecutor()
                             .addTransportFilter(connections)
                             .intercept(calls)
@@ -75,14 +76,14 @@ final class GrpcFrontEnd implements KvFrontEnd {
                             .build()
                             .start();
         } catch (IOException e) {
-            Loops.end(threads);
+            EventLoops.stop(threads);
             throw context.bindFailure(e.getCause() == null ? e : e.getCause());
         }
-        tell(ServingStatus.SERVING);
+        setHealth(ServingStatus.SERVING);
     }
 
-    /** Sets the status of the whole server, and of each service by its name. */
-    private void tell(ServingStatus status) {
+    /** Sets the health status of the server, and of each of its services. */
+    private void setHealth(ServingStatus status) {
         health.setStatus("", status);
         server.getServices()
                 .forEach(
@@ -92,7 +93,7 @@ final class GrpcFrontEnd implements KvFrontEnd {
 
     @Override
     public void tellNotServing() {
-        tell(ServingStatus.NOT_SERVING);
+        setHealth(ServingStatus.NOT_SERVING);
     }
 
     private static ServerCredentials credentials(FrontEndContext context) {
@@ -126,7 +127,7 @@ final class GrpcFrontEnd implements KvFrontEnd {
     @Override
     public void kill() {
         server.shutdownNow();
-        Loops.end(threads);
+        EventLoops.stop(threads);
     }
 
     @Override
@@ -148,6 +149,6 @@ final class GrpcFrontEnd implements KvFrontEnd {
             server.shutdownNow();
             Thread.currentThread().interrupt();
         }
-        Loops.end(threads);
+        EventLoops.stop(threads);
     }
 }

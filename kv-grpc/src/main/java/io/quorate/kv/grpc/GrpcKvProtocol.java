@@ -7,7 +7,9 @@ import io.quorate.kv.protocol.KvFrontEnd;
 import io.quorate.kv.protocol.KvProtocol;
 import io.quorate.kv.protocol.KvSecurity;
 
-/** Calls over gRPC, as the service {@code quorate.kv.v1.KvService}. */
+/**
+ * The client protocol {@code grpc}: the service {@code quorate.kv.v1.KvService} and its companions.
+ */
 public final class GrpcKvProtocol implements KvProtocol {
 
     public GrpcKvProtocol() {}

@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 
-/** The gRPC methods for the calls of the protocol. */
+/** The gRPC method descriptor of each {@link KvMethod}. */
 final class GrpcMethods {
 
     static final String SERVICE = "quorate.kv.v1.KvService";
@@ -18,14 +18,14 @@ final class GrpcMethods {
             new LinkedHashMap<>();
 
     static {
-        KvMethod.all().forEach(method -> DESCRIPTORS.put(method, make(SERVICE, method)));
+        KvMethod.all().forEach(method -> DESCRIPTORS.put(method, create(SERVICE, method)));
         KvMethod.administration()
-                .forEach(method -> DESCRIPTORS.put(method, make(ADMIN_SERVICE, method)));
+                .forEach(method -> DESCRIPTORS.put(method, create(ADMIN_SERVICE, method)));
     }
 
     private GrpcMethods() {}
 
-    private static <Q extends Message, A extends Message> MethodDescriptor<Q, A> make(
+    private static <Q extends Message, A extends Message> MethodDescriptor<Q, A> create(
             String service, KvMethod<Q, A> method) {
         return MethodDescriptor.newBuilder(
                         ProtoUtils.marshaller(method.request()),
@@ -38,7 +38,7 @@ final class GrpcMethods {
                 .build();
     }
 
-    // The map has for each call the method with its types.
+    // Each descriptor was created with the types of its key.
     @SuppressWarnings("unchecked")
     static <Q extends Message, A extends Message> MethodDescriptor<Q, A> of(KvMethod<Q, A> method) {
         return (MethodDescriptor<Q, A>) Objects.requireNonNull(DESCRIPTORS.get(method));

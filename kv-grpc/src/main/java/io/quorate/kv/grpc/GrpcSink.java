@@ -7,33 +7,33 @@ import io.quorate.kv.protocol.KvSink;
 import io.quorate.kv.protocol.KvStream;
 
 /**
- * Sends a stream to its client. It has room while few bytes are unread. All streams of a connection
- * together have no more unread bytes than a client may leave.
+ * Sends the replies of a server-streaming call. It follows gRPC's flow control, and fails the
+ * stream if the connection exceeds its limit of unread bytes.
  */
 final class GrpcSink<A extends Message> implements KvSink<A> {
 
     private final ServerCallStreamObserver<A> call;
-    private final ServedConnection.Answer answer;
+    private final ServedConnection.UnreadBytes unread;
     private volatile KvStream stream = KvStream.NOTHING;
     private volatile boolean ended;
 
-    GrpcSink(ServerCallStreamObserver<A> call, ServedConnection.Answer answer) {
+    GrpcSink(ServerCallStreamObserver<A> call, ServedConnection.UnreadBytes unread) {
         this.call = call;
-        this.answer = answer;
-        call.setOnCloseHandler(answer::over);
-        // Before follow() there is no stream to cancel when the client disconnects.
-        call.setOnCancelHandler(answer::over);
+        this.unread = unread;
+        call.setOnCloseHandler(unread::close);
+        // Until attach() is called, there is no stream to cancel if the client disconnects.
+        call.setOnCancelHandler(unread::close);
     }
 
     /**
-     * Notifies the stream when its client reads or disconnects. Call this before the call's method
-     * returns.
+     * Wakes the stream when the client reads, and cancels it when the client disconnects. Must be
+     * called before the gRPC method returns.
      */
-    void follow(KvStream opened) {
+    void attach(KvStream opened) {
         stream = opened;
         call.setOnCancelHandler(
                 () -> {
-                    answer.over();
+                    unread.close();
                     opened.cancel();
                 });
         call.setOnReadyHandler(opened::wake);
@@ -53,9 +53,9 @@ final class GrpcSink<A extends Message> implements KvSink<A> {
             return;
         }
         if (call.isReady()) {
-            answer.taken();
+            unread.releaseAll();
         }
-        if (answer.fits(reply.getSerializedSize())) {
+        if (unread.reserve(reply.getSerializedSize())) {
             call.onNext(reply);
         } else {
             ended = true;
@@ -74,7 +74,7 @@ final class GrpcSink<A extends Message> implements KvSink<A> {
     @Override
     public void fail(KvFailure failure) {
         if (!ended) {
-            call.onError(ErrorDetails.status(failure.detail()));
+            call.onError(GrpcErrors.status(failure.detail()));
         }
     }
 }

@@ -7,7 +7,7 @@ import io.quorate.kv.protocol.KvSink;
 import io.quorate.kv.protocol.KvStream;
 import org.jspecify.annotations.Nullable;
 
-/** A stream, at its client. The node sends no more replies than the client has requested. */
+/** The client side of a server-streaming call, with manual flow control. */
 final class GrpcStream<Q extends Message, A extends Message>
         implements ClientResponseObserver<Q, A>, KvStream {
 
@@ -38,7 +38,7 @@ final class GrpcStream<Q extends Message, A extends Message>
 
     @Override
     public void onError(Throwable failure) {
-        sink.fail(ErrorDetails.failure(failure, true, node));
+        sink.fail(GrpcErrors.failure(failure, true, node));
     }
 
     @Override
@@ -58,7 +58,7 @@ final class GrpcStream<Q extends Message, A extends Message>
     public void cancel() {
         ClientCallStreamObserver<Q> current = call;
         if (current != null) {
-            current.cancel("nothing more is wanted", null);
+            current.cancel("cancelled by the client", null);
         }
     }
 }

@@ -20,9 +20,9 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks up the host of an endpoint. Unlike gRPC's own resolver, it accepts every name that the
- * machine can resolve, such as {@code my_db}, and logs no stack trace for an unknown name: the
- * attempt to connect fails.
+ * Resolves the host of an endpoint. Unlike gRPC's DNS resolver, it accepts every name that the
+ * machine can resolve, such as {@code my_db}. For an unknown name it logs no stack trace; the
+ * connection attempt simply fails.
  */
 final class HostResolver extends NameResolver {
 
@@ -36,7 +36,7 @@ final class HostResolver extends NameResolver {
     private final Args args;
     private final Executor threads;
     private @Nullable Listener2 listener;
-    private boolean asking;
+    private boolean resolving;
 
     private HostResolver(HostPort node, Args args) {
         this.node = node;
@@ -45,10 +45,10 @@ final class HostResolver extends NameResolver {
     }
 
     /**
-     * The target of a channel to an endpoint.
+     * The gRPC target URI for an endpoint.
      *
-     * @throws IllegalArgumentException if it is not {@code host:port}, or its host has letters that
-     *     no name can have
+     * @throws IllegalArgumentException if it is not {@code host:port}, or its host contains
+     *     characters that no host name can have
      */
     static String target(String endpoint) {
         HostPort node = KvProtocol.endpoint(endpoint);
@@ -59,7 +59,10 @@ final class HostResolver extends NameResolver {
         }
     }
 
-    /** The port is omitted if gRPC could not separate it from the name, which TLS needs. */
+    /**
+     * The authority that TLS checks the certificate against. It omits the port if gRPC could not
+     * parse the host out of {@code host:port}.
+     */
     private static String authority(HostPort node) throws URISyntaxException {
         return new URI("//" + node).getHost() == null ? node.host() : node.toString();
     }
@@ -73,28 +76,28 @@ final class HostResolver extends NameResolver {
         }
     }
 
-    // The channel calls the methods below one after another.
+    // The channel calls the methods below serially.
 
     @Override
-    public void start(Listener2 told) {
-        listener = told;
+    public void start(Listener2 newListener) {
+        listener = newListener;
         refresh();
     }
 
     @Override
     public void refresh() {
-        if (!asking) {
-            asking = true;
+        if (!resolving) {
+            resolving = true;
             threads.execute(
                     () -> {
                         List<EquivalentAddressGroup> found = addresses();
-                        args.getSynchronizationContext().execute(() -> tell(found));
+                        args.getSynchronizationContext().execute(() -> publish(found));
                     });
         }
     }
 
-    private void tell(List<EquivalentAddressGroup> found) {
-        asking = false;
+    private void publish(List<EquivalentAddressGroup> found) {
+        resolving = false;
         if (listener != null) {
             listener.onResult2(
                     ResolutionResult.newBuilder()
@@ -112,7 +115,7 @@ final class HostResolver extends NameResolver {
         InetSocketAddress unresolved = InetSocketAddress.createUnresolved(node.host(), node.port());
         List<EquivalentAddressGroup> addresses = new ArrayList<>();
         try {
-            // It would log other names as invalid.
+            // The proxy detector logs a warning for a name that is not a valid URI host.
             boolean isForProxies = getServiceAuthority().equals(node.toString());
             @Nullable ProxiedSocketAddress proxied =
                     isForProxies ? args.getProxyDetector().proxyFor(unresolved) : null;
@@ -129,7 +132,7 @@ final class HostResolver extends NameResolver {
         }
     }
 
-    /** Makes the resolvers of targets with the scheme. */
+    /** Creates the resolvers for targets with this scheme. */
     private static final class Provider extends NameResolverProvider {
 
         @Override
@@ -137,7 +140,9 @@ final class HostResolver extends NameResolver {
             return true;
         }
 
-        /** Below that of DNS, which stays the default for targets without a scheme. */
+        /**
+         * Lower than the priority of DNS, which remains the default for targets without a scheme.
+         */
         @Override
         protected int priority() {
             return 1;

@@ -33,8 +33,9 @@ final class KvGrpcApi implements GrpcApi {
         List<ServerServiceDefinition> services = new ArrayList<>();
         services.add(definition(GrpcMethods.SERVICE, KvMethod.all()));
         services.add(
-                ServerServiceDefinition.builder(Batches.SERVICE)
-                        .addMethod(Batches.STREAM, (stream, headers) -> serve(stream, eventLoops))
+                ServerServiceDefinition.builder(BatchCodec.SERVICE)
+                        .addMethod(
+                                BatchCodec.STREAM, (stream, headers) -> serve(stream, eventLoops))
                         .build());
         if (context.administers()) {
             services.add(definition(GrpcMethods.ADMIN_SERVICE, KvMethod.administration()));
@@ -86,7 +87,7 @@ final class KvGrpcApi implements GrpcApi {
                         currentLoop(eventLoops),
                         context.admission(),
                         CallContext.caller(),
-                        connection.new Answer(),
+                        connection.new UnreadBytes(),
                         connection.calls(),
                         ended -> {
                             streams.remove(ended);

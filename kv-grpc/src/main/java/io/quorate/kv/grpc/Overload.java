@@ -3,11 +3,10 @@ package io.quorate.kv.grpc;
 import com.google.protobuf.Message;
 import io.grpc.StatusRuntimeException;
 import io.quorate.kv.KvErrorCode;
-import io.quorate.kv.protocol.FrontEndLimits;
 import io.quorate.kv.v1.ErrorDetail;
 import io.quorate.kv.v1.WriteReply;
 
-/** Why a client that exceeds the {@link FrontEndLimits} is refused. */
+/** The errors for a client that exceeds the {@code FrontEndLimits}. */
 enum Overload {
     CONNECTIONS("the node serves as many connections as it may: try again, or at another node"),
     STREAMS("the node serves as many shared streams of one connection as it may"),
@@ -20,7 +19,8 @@ enum Overload {
     }
 
     /**
-     * The failure that replaces an answer. A write has had its effect by then, so it is no refusal.
+     * The error that replaces a reply. A write has already taken effect, so its error must not look
+     * like a refusal.
      */
     ErrorDetail insteadOf(Message reply) {
         return reply instanceof WriteReply
@@ -32,7 +32,7 @@ enum Overload {
     }
 
     StatusRuntimeException failure() {
-        return ErrorDetails.status(detail());
+        return GrpcErrors.status(detail());
     }
 
     ErrorDetail detail() {

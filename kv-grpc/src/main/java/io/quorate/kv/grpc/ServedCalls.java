@@ -29,15 +29,19 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The calls that one client sends over a stream. Each is admitted and handled like a single call.
- * Answers that arrive while others are written form the next batch.
+ * The node's side of the bidirectional stream that carries many calls. Each call is authorized and
+ * executed like a unary call. Answers that complete during a write form the next batch.
  *
- * <p>No further batch is read while the connection has reached its limit of running calls. A call
- * counts until its answer is sent. All but the queue of answers belongs to one event loop.
+ * <p>The stream stops reading while the connection is at its limit of calls in flight. A call
+ * counts until its answer is sent. Except for the queue of answers, the state is confined to one
+ * event loop.
  */
 final class ServedCalls extends ServerCall.Listener<byte[]> {
 
-    /** A larger reply would delay the replies behind it. */
+    /**
+     * A larger reply would delay the replies behind it, so the client must fetch it with a unary
+     * call.
+     */
     private static final int REPLY_BYTES_MAX = 1 << 20;
 
     private static final Map<String, KvMethod<?, ?>> METHODS =
@@ -49,19 +53,21 @@ final class ServedCalls extends ServerCall.Listener<byte[]> {
     private final EventExecutor loop;
     private final KvAdmission admission;
     private final KvCaller caller;
-    private final ServedConnection.Answer unread;
-    private final CallCount calls;
+    private final ServedConnection.UnreadBytes unread;
+    private final CallLimit calls;
     private final Consumer<ServedCalls> onEnd;
     private final ReplyQueue<StreamedAnswer> answers;
-    private volatile boolean over;
+    private volatile boolean closed;
     private long lastId;
-    private int underWay;
+    private int inFlight;
 
-    /** A batch that arrived when other streams had used up the limit; null if there is none. */
+    /**
+     * A batch that arrived while other streams had used up the call limit; null if there is none.
+     */
     private byte @Nullable [] held;
 
-    private boolean reads;
-    private boolean ends;
+    private boolean readRequested;
+    private boolean draining;
 
     /**
      * @param unread counts the answers that the client has not read
@@ -73,8 +79,8 @@ final class ServedCalls extends ServerCall.Listener<byte[]> {
             EventExecutor loop,
             KvAdmission admission,
             KvCaller caller,
-            ServedConnection.Answer unread,
-            CallCount calls,
+            ServedConnection.UnreadBytes unread,
+            CallLimit calls,
             Consumer<ServedCalls> onEnd) {
         this.stream = stream;
         this.loop = loop;
@@ -86,18 +92,21 @@ final class ServedCalls extends ServerCall.Listener<byte[]> {
         this.answers = new ReplyQueue<>(loop, this::drain);
     }
 
-    /** Confirms to the client that the node serves such streams, and begins to read. */
+    /**
+     * Sends the headers, which show the client that the node supports the stream, and starts
+     * reading.
+     */
     void begin() {
         stream.sendHeaders(new Metadata());
-        readOn();
+        resumeReading();
     }
 
-    /** Accepts no further calls, and ends the stream once the running ones are answered. */
+    /** Stops accepting calls, and closes the stream once the calls in flight are answered. */
     void end() {
         loop.execute(
                 () -> {
-                    if (!ends && !over) {
-                        ends = true;
+                    if (!draining && !closed) {
+                        draining = true;
                         held = null;
                         stream.sendMessage(
                                 AnswerBatch.newBuilder()
@@ -109,38 +118,38 @@ final class ServedCalls extends ServerCall.Listener<byte[]> {
                 });
     }
 
-    /** Handles the held batch, and requests another, as far as there is room. */
-    private void readOn() {
+    /** Executes the held batch and requests the next one, as far as the call limit allows. */
+    private void resumeReading() {
         byte[] batch = held;
-        if (batch != null && !over && calls.hasRoom()) {
+        if (batch != null && !closed && calls.isBelowLimit()) {
             held = null;
-            Burst.run(() -> take(batch));
+            Burst.run(() -> executeBatch(batch));
         }
-        if (over || reads || (ends && held == null)) {
+        if (closed || readRequested || (draining && held == null)) {
             return;
         }
-        if (!calls.hasRoom()) {
+        if (!calls.isBelowLimit()) {
             calls.await(this::drain);
-        } else if (!ends) {
-            reads = true;
+        } else if (!draining) {
+            readRequested = true;
             stream.request(1);
         }
     }
 
     @Override
     public void onMessage(byte[] batch) {
-        reads = false;
-        if (!over && !ends) {
+        readRequested = false;
+        if (!closed && !draining) {
             held = batch;
-            readOn();
+            resumeReading();
         }
     }
 
-    private void take(byte[] batch) {
+    private void executeBatch(byte[] batch) {
         try {
-            Batches.read(batch, this::readCall, (tag, in) -> false);
+            BatchCodec.read(batch, this::readCall, (tag, in) -> false);
         } catch (IOException e) {
-            over = true;
+            closed = true;
             stream.close(
                     Status.INVALID_ARGUMENT.withDescription("a batch cannot be read: " + e),
                     new Metadata());
@@ -162,8 +171,8 @@ final class ServedCalls extends ServerCall.Listener<byte[]> {
             }
         }
         lastId = id;
-        underWay++;
-        calls.begun();
+        inFlight++;
+        calls.onCallStarted();
         KvMethod<?, ?> known = METHODS.get(method);
         if (known == null) {
             answer(StreamedAnswer.alone(id));
@@ -176,7 +185,7 @@ final class ServedCalls extends ServerCall.Listener<byte[]> {
             long id, KvMethod<Q, A> method, long timeoutMillis, ByteString bytes) {
         Q request;
         try {
-            request = Batches.parse(method.request(), bytes);
+            request = BatchCodec.parse(method.request(), bytes);
         } catch (IOException e) {
             answer(StreamedAnswer.failure(id, unreadable(e)));
             return;
@@ -202,41 +211,41 @@ final class ServedCalls extends ServerCall.Listener<byte[]> {
             return StreamedAnswer.failure(id, KvFailure.of(why).detail());
         }
         int size = reply.getSerializedSize();
-        // A write has had its effect, so the client must not make it again.
+        // A write has already taken effect, so the client must not repeat it as a unary call.
         if (size > REPLY_BYTES_MAX && !(reply instanceof WriteReply)) {
             return StreamedAnswer.alone(id);
         }
-        return unread.fits(size)
+        return unread.reserve(size)
                 ? StreamedAnswer.reply(id, reply)
                 : StreamedAnswer.failure(id, Overload.UNREAD.insteadOf(reply));
     }
 
     private void answer(StreamedAnswer answered) {
-        if (!over) {
+        if (!closed) {
             answers.add(answered);
         }
     }
 
     private void drain() {
-        while (!over && stream.isReady()) {
-            List<StreamedAnswer> batch = Batches.gather(answers.pending());
+        while (!closed && stream.isReady()) {
+            List<StreamedAnswer> batch = BatchCodec.gather(answers.pending());
             if (batch.isEmpty()) {
                 break;
             }
-            stream.sendMessage(Batches.write(batch));
-            batch.forEach(answered -> unread.taken(answered.size()));
-            forget(batch.size());
+            stream.sendMessage(BatchCodec.write(batch));
+            batch.forEach(answered -> unread.release(answered.size()));
+            releaseCalls(batch.size());
         }
-        readOn();
-        if (ends && underWay == 0 && held == null && !over) {
-            over = true;
+        resumeReading();
+        if (draining && inFlight == 0 && held == null && !closed) {
+            closed = true;
             stream.close(Status.OK, new Metadata());
         }
     }
 
-    private void forget(int ended) {
-        underWay -= ended;
-        calls.ended(ended);
+    private void releaseCalls(int ended) {
+        inFlight -= ended;
+        calls.onCallsEnded(ended);
     }
 
     @Override
@@ -246,7 +255,7 @@ final class ServedCalls extends ServerCall.Listener<byte[]> {
 
     @Override
     public void onHalfClose() {
-        ends = true;
+        draining = true;
         drain();
     }
 
@@ -257,10 +266,10 @@ final class ServedCalls extends ServerCall.Listener<byte[]> {
 
     @Override
     public void onComplete() {
-        over = true;
+        closed = true;
         answers.pending().clear();
-        unread.over();
-        forget(underWay);
+        unread.close();
+        releaseCalls(inFlight);
         onEnd.accept(this);
     }
 }

@@ -7,34 +7,37 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 
-/** A client's connection, seen from the node. */
+/** The node's state for one client connection, with which it enforces the per-connection limits. */
 final class ServedConnection {
 
     static final Attributes.Key<ServedConnection> KEY = Attributes.Key.create("served-connection");
 
-    /** Answers up to this size are not counted, those to plain writes among them. */
+    /**
+     * Replies up to this size, which include those to plain writes, do not count as unread bytes.
+     */
     private static final int SMALL_BYTES = 4 << 10;
 
     /** A client needs one stream; a proxy may carry the streams of several clients. */
     private static final int STREAMS_MAX = 16;
 
     private final KvCaller peer;
-    private final BooleanSupplier place;
+    private final BooleanSupplier reserveSlot;
     private final long unreadBytesMax;
     private final AtomicLong unreadBytes = new AtomicLong();
     private final AtomicInteger streams = new AtomicInteger();
-    private final CallCount calls;
+    private final CallLimit calls;
     private volatile boolean admitted;
 
     /**
      * @param peer the client's address and certificate
-     * @param place takes one of the places of connections that are served, if one is free
+     * @param reserveSlot reserves one of the front end's connection slots, and returns false if
+     *     none is free
      */
-    ServedConnection(KvCaller peer, BooleanSupplier place, FrontEndLimits limits) {
+    ServedConnection(KvCaller peer, BooleanSupplier reserveSlot, FrontEndLimits limits) {
         this.peer = peer;
-        this.place = place;
+        this.reserveSlot = reserveSlot;
         this.unreadBytesMax = limits.unreadBytesMax();
-        this.calls = new CallCount(limits.callsMax());
+        this.calls = new CallLimit(limits.callsMax());
     }
 
     KvCaller peer() {
@@ -42,25 +45,28 @@ final class ServedConnection {
     }
 
     /**
-     * Whether its calls are served. The first call reserves one of the places for connections, if
-     * one is free.
+     * Whether this connection's calls are served. The first call reserves a connection slot, if one
+     * is free.
      */
     boolean admit() {
-        return admitted || takePlace();
+        return admitted || takeSlot();
     }
 
-    private synchronized boolean takePlace() {
-        admitted = admitted || place.getAsBoolean();
+    private synchronized boolean takeSlot() {
+        admitted = admitted || reserveSlot.getAsBoolean();
         return admitted;
     }
 
-    /** Whether one more stream of many calls is served; call {@link #streamEnded} after it. */
+    /**
+     * Counts a new shared stream, and returns whether it is within the limit. Call {@link
+     * #streamEnded} in either case.
+     */
     boolean admitStream() {
         return streams.incrementAndGet() <= STREAMS_MAX;
     }
 
-    /** The running calls of its shared streams. */
-    CallCount calls() {
+    /** The calls in flight on this connection's shared streams. */
+    CallLimit calls() {
         return calls;
     }
 
@@ -72,18 +78,18 @@ final class ServedConnection {
         return admitted;
     }
 
-    /** The answer to a call, until the client has read it or gone. */
-    final class Answer {
+    /** The share that one call or stream has in the connection's unread bytes. */
+    final class UnreadBytes {
         private long bytes;
-        private boolean over;
+        private boolean closed;
 
-        /** Returns false if the client leaves too much unread for one more answer. */
-        boolean fits(int size) {
-            return size <= SMALL_BYTES || fitsToo(size);
+        /** Counts a reply as unread, or returns false if that would exceed the limit. */
+        boolean reserve(int size) {
+            return size <= SMALL_BYTES || reserveLarge(size);
         }
 
-        private synchronized boolean fitsToo(int size) {
-            if (over) {
+        private synchronized boolean reserveLarge(int size) {
+            if (closed) {
                 return true;
             }
             if (unreadBytes.addAndGet(size) > unreadBytesMax) {
@@ -94,29 +100,29 @@ final class ServedConnection {
             return true;
         }
 
-        /** An answer is on its way, with a client that reads. */
-        void taken(int size) {
+        /** Stops counting a reply that was written while the client was keeping up. */
+        void release(int size) {
             if (size > SMALL_BYTES) {
-                forget(size);
+                releaseLarge(size);
             }
         }
 
-        private synchronized void forget(int size) {
-            if (!over) {
+        private synchronized void releaseLarge(int size) {
+            if (!closed) {
                 unreadBytes.addAndGet(-size);
                 bytes -= size;
             }
         }
 
-        /** The client has read nearly all that was sent so far. */
-        synchronized void taken() {
+        /** Stops counting all earlier replies, because the client has read nearly all of them. */
+        synchronized void releaseAll() {
             unreadBytes.addAndGet(-bytes);
             bytes = 0;
         }
 
-        synchronized void over() {
-            over = true;
-            taken();
+        synchronized void close() {
+            closed = true;
+            releaseAll();
         }
     }
 }

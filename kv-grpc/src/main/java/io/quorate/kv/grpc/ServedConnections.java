@@ -8,13 +8,13 @@ import io.quorate.kv.protocol.KvCaller;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The connections of clients. Each connection that makes calls takes one of a limited number of
- * places. The names in its certificate are read once.
+ * Tracks the client connections of a front end. A connection takes one of a limited number of slots
+ * at its first call. Its certificate is read once, when it opens.
  */
 final class ServedConnections extends ServerTransportFilter {
 
     private final FrontEndLimits limits;
-    private final AtomicInteger places = new AtomicInteger();
+    private final AtomicInteger slots = new AtomicInteger();
 
     ServedConnections(FrontEndLimits limits) {
         this.limits = limits;
@@ -29,29 +29,29 @@ final class ServedConnections extends ServerTransportFilter {
                                 KvCaller.ofPeer(
                                         attributes.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR),
                                         attributes.get(Grpc.TRANSPORT_ATTR_SSL_SESSION)),
-                                this::takePlace,
+                                this::takeSlot,
                                 limits))
                 .build();
     }
 
     @Override
     public void transportTerminated(Attributes attributes) {
-        // A connection may end before it was ready.
+        // The attributes are null if the connection closed before it was ready.
         ServedConnection ended = attributes == null ? null : attributes.get(ServedConnection.KEY);
         if (ended != null && ended.isAdmitted()) {
-            places.decrementAndGet();
+            slots.decrementAndGet();
         }
     }
 
-    /** The open connections that have made a call. */
+    /** The number of open connections that have made a call. */
     int count() {
-        return places.get();
+        return slots.get();
     }
 
-    private boolean takePlace() {
-        boolean free = places.incrementAndGet() <= limits.connectionsMax();
+    private boolean takeSlot() {
+        boolean free = slots.incrementAndGet() <= limits.connectionsMax();
         if (!free) {
-            places.decrementAndGet();
+            slots.decrementAndGet();
         }
         return free;
     }

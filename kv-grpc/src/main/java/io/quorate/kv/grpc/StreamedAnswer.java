@@ -8,11 +8,11 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer to a call: a reply, a failure, or neither if the client must repeat it as a single
- * call.
+ * The answer to a call on the shared stream: a reply, a failure, or the instruction to repeat it as
+ * a unary call.
  */
 record StreamedAnswer(long id, int field, @Nullable Message result, int bytes)
-        implements Batches.Item {
+        implements BatchCodec.Item {
 
     static StreamedAnswer reply(long id, Message reply) {
         return of(id, Answer.REPLY_FIELD_NUMBER, reply);
@@ -41,7 +41,7 @@ record StreamedAnswer(long id, int field, @Nullable Message result, int bytes)
                         + CodedOutputStream.computeBoolSize(field, true));
     }
 
-    /** The size of its reply; 0 if it has none. */
+    /** The size of the reply; 0 if the answer is not a reply. */
     int size() {
         return field == Answer.REPLY_FIELD_NUMBER && result != null
                 ? result.getSerializedSize()

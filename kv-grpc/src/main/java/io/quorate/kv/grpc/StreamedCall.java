@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 
 /** A call in a {@link CallStream}, and its encoding as an item of a batch. */
 final class StreamedCall<Q extends Message, A extends Message> extends PendingCall<A>
-        implements Batches.Item {
+        implements BatchCodec.Item {
 
     final KvMethod<Q, A> method;
     final Q request;
@@ -25,10 +25,7 @@ final class StreamedCall<Q extends Message, A extends Message> extends PendingCa
         this.request = request;
     }
 
-    /**
-     * The remaining time is measured at the first request for the size, just before the call is
-     * written.
-     */
+    /** The first call fixes the timeout that is sent, just before the call is written. */
     @Override
     public int bytes() {
         if (bytes == 0) {
@@ -39,7 +36,7 @@ final class StreamedCall<Q extends Message, A extends Message> extends PendingCa
 
     private void measure() {
         long left = Math.max(0, deadlineNanos() - System.nanoTime());
-        // Rounded up, so that the node does not give up before its client.
+        // Rounded up, so that the node does not time out before the client does.
         timeoutMillis = TimeUnit.NANOSECONDS.toMillis(left) + 1;
         bytes =
                 CodedOutputStream.computeUInt64Size(Call.ID_FIELD_NUMBER, id())
@@ -59,6 +56,6 @@ final class StreamedCall<Q extends Message, A extends Message> extends PendingCa
     }
 
     void parseReply(ByteString message) throws IOException {
-        setReply(Batches.parse(method.reply(), message));
+        setReply(BatchCodec.parse(method.reply(), message));
     }
 }

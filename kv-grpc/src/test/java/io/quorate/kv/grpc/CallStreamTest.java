@@ -377,7 +377,7 @@ class CallStreamTest {
     }
 
     @Test
-    void streamThatIsOpenedWhileItsNodeEndsIsToldSo() throws Exception {
+    void streamThatOpensDuringShutdownIsEndedGracefully() throws Exception {
         GrpcFrontEnd frontEnd = frontEnd(100);
         ManagedChannel channel = channel(frontEnd);
         LateReader first = new LateReader();
@@ -393,7 +393,7 @@ class CallStreamTest {
         HeadersMark headers = new HeadersMark();
         ClientCall<byte[], byte[]> second =
                 channel.newCall(
-                        Batches.STREAM, CallOptions.DEFAULT.withStreamTracerFactory(headers));
+                        BatchCodec.STREAM, CallOptions.DEFAULT.withStreamTracerFactory(headers));
         second.start(late, new Metadata());
         second.request(10);
         await(() -> headers.sent);
@@ -435,7 +435,7 @@ class CallStreamTest {
         }
         assertThat(unknown).isBetween(service.writes.size(), writes.size() - 1);
         // No further batch is read while as many calls as allowed are under way.
-        assertThat(service.writes.size()).isBetween(4, 3 + Batches.ITEMS_MAX);
+        assertThat(service.writes.size()).isBetween(4, 3 + BatchCodec.ITEMS_MAX);
     }
 
     /** Reads the answers to a stream when it is told to. */
@@ -473,7 +473,7 @@ class CallStreamTest {
     }
 
     private static ClientCall<byte[], byte[]> stream(ManagedChannel channel, LateReader reader) {
-        ClientCall<byte[], byte[]> call = channel.newCall(Batches.STREAM, CallOptions.DEFAULT);
+        ClientCall<byte[], byte[]> call = channel.newCall(BatchCodec.STREAM, CallOptions.DEFAULT);
         call.start(reader, new Metadata());
         return call;
     }
@@ -568,9 +568,9 @@ class CallStreamTest {
     @Test
     void batchOfTooManyCallsEndsItsStream() {
         LateReader reader = new LateReader();
-        stream(frontEnd(10_000), reader).sendMessage(writes(Batches.ITEMS_MAX + 1));
+        stream(frontEnd(10_000), reader).sendMessage(writes(BatchCodec.ITEMS_MAX + 1));
         assertThat(reader.end.join().getCode()).isEqualTo(Status.Code.INVALID_ARGUMENT);
-        assertThat(service.writes.size()).isLessThanOrEqualTo(Batches.ITEMS_MAX);
+        assertThat(service.writes.size()).isLessThanOrEqualTo(BatchCodec.ITEMS_MAX);
     }
 
     @Test

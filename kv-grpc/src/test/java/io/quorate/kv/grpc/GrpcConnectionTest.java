@@ -277,9 +277,9 @@ class GrpcConnectionTest {
 
     @Test
     void threadsLiveUntilTheChannelHasEnded() throws InterruptedException {
-        EventLoopGroup threads = Loops.acquire().parent();
+        EventLoopGroup threads = EventLoops.acquire().parent();
         GrpcConnection connection = connection();
-        Loops.release();
+        EventLoops.release();
 
         connection.close();
 

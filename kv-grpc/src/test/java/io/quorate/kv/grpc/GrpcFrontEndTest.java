@@ -330,7 +330,7 @@ class GrpcFrontEndTest {
     }
 
     @Test
-    void healthIsToldOfEachService() {
+    void healthIsReportedForEachService() {
         GrpcFrontEnd frontEnd = frontEnd(10, LONG_NANOS);
         HealthGrpc.HealthBlockingStub health = HealthGrpc.newBlockingStub(channel(frontEnd));
         for (ServingStatus status : List.of(ServingStatus.SERVING, ServingStatus.NOT_SERVING)) {

@@ -16,7 +16,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Judges a cluster from the replies of its nodes. */
+/** Computes a {@link ClusterVerdict} from the status replies of the cluster's nodes. */
 final class Assessment {
 
     private static final String STANDALONE_MODE = "standalone";
@@ -71,28 +71,31 @@ final class Assessment {
         }
         List<NodeId> voters = voters(nodes, node -> true);
         Set<NodeId> up = new HashSet<>(voters(nodes, node -> node.condition().isUp()));
-        Optional<QuorumRule> told = QuorumRule.find(informed.getQuorum(), voters);
-        QuorumRule rule = told.or(() -> QuorumRule.find(QuorumRule.MAJORITY, voters)).orElseThrow();
+        Optional<QuorumRule> reportedRule = QuorumRule.find(informed.getQuorum(), voters);
+        QuorumRule rule =
+                reportedRule.or(() -> QuorumRule.find(QuorumRule.MAJORITY, voters)).orElseThrow();
         int leader = leader(informed, nodes);
-        // If the quorum rule is unknown, a leader is proof enough.
-        if (leader == 0 || (told.isPresent() && !rule.canDecide(up))) {
+        // If the quorum rule is unknown, the existence of a leader proves that there is a quorum.
+        if (leader == 0 || (reportedRule.isPresent() && !rule.canDecide(up))) {
             State state = rule.canElect(up) ? State.NO_LEADER : State.NO_QUORUM;
             return new ClusterVerdict(state, 0, nodes, OptionalInt.empty());
         }
-        State state = served(nodes);
+        State state = servingState(nodes);
         return new ClusterVerdict(
                 state,
                 leader,
                 nodes,
-                told.isPresent() && state.serves()
+                reportedRule.isPresent() && state.serves()
                         ? OptionalInt.of(rule.bearableLosses(up))
                         : OptionalInt.empty());
     }
 
-    private static State served(List<NodeVerdict> nodes) {
-        // Leaders refuse writes by this rule, also if their engine has other quorums.
-        int withRoom = voters(nodes, node -> !node.diskFull()).size();
-        if (withRoom <= voters(nodes, node -> true).size() / 2) {
+    /** The state of a cluster that has a leader and a quorum. */
+    private static State servingState(List<NodeVerdict> nodes) {
+        // Leaders refuse writes unless a majority of voters has free disk space, even if their
+        // engine uses other quorums.
+        int withFreeSpace = voters(nodes, node -> !node.diskFull()).size();
+        if (withFreeSpace <= voters(nodes, node -> true).size() / 2) {
             return State.READ_ONLY;
         }
         boolean complete =
@@ -113,7 +116,10 @@ final class Assessment {
                 .toList();
     }
 
-    /** The leader. It may not answer here, as long as other nodes hear and follow it. */
+    /**
+     * The leader's id, or 0. The leader may be unreachable from here, as long as other nodes are
+     * connected to it and follow it.
+     */
     private int leader(StatusReply informed, List<NodeVerdict> nodes) {
         if (replies.leading().isPresent()) {
             return informed.getNode();

@@ -10,11 +10,11 @@ import java.util.function.Function;
 /**
  * The health of a cluster: what it can do for its clients now, and which nodes have problems.
  *
- * @param state the verdict
- * @param leader the node that leads; 0 if none is known
- * @param nodes the members, in order of their numbers
- * @param bearableLosses how many more nodes, in any combination, it can lose and still serve
- *     clients; empty if it does not serve now, or if its quorums are unknown
+ * @param state the overall state
+ * @param leader the leader's id; 0 if no leader is known
+ * @param nodes the members, ordered by id
+ * @param bearableLosses how many more nodes, in any combination, can fail before the cluster stops
+ *     serving clients; empty if it is not serving now, or if its quorum rule is unknown
  */
 public record ClusterVerdict(
         State state, int leader, List<NodeVerdict> nodes, OptionalInt bearableLosses) {
@@ -23,11 +23,11 @@ public record ClusterVerdict(
     public enum State {
         /** All members are up. */
         HEALTHY("healthy"),
-        /** It serves its clients, and members are missing. */
+        /** The cluster serves clients, but some members are down or impaired. */
         DEGRADED("degraded"),
-        /** Too many disks are full: it reads, and refuses writes. */
+        /** Too many disks are full: the cluster serves reads and refuses writes. */
         READ_ONLY("read-only"),
-        /** Enough voters are up, and none of them leads yet. */
+        /** Enough voters are up, but they have not elected a leader yet. */
         NO_LEADER("no leader"),
         /** Too few voters are up: nothing is served. */
         NO_QUORUM("no quorum"),
@@ -40,7 +40,7 @@ public record ClusterVerdict(
             this.word = word;
         }
 
-        /** The state in a word or two for people. */
+        /** A short label for display. */
         public String word() {
             return word;
         }
@@ -50,7 +50,7 @@ public record ClusterVerdict(
             return this == HEALTHY || this == DEGRADED;
         }
 
-        /** The state in the three words of {@code ClusterHealthReply}. */
+        /** The value of {@code ClusterHealthReply.health}: healthy, degraded or unhealthy. */
         public String health() {
             return serves() ? word : "unhealthy";
         }
@@ -61,10 +61,10 @@ public record ClusterVerdict(
     }
 
     /**
-     * Judges one cluster.
+     * Assesses a cluster from the status replies of its nodes.
      *
-     * @param replies the status of each node that answers; all other members count as silent
-     * @param now the time at which the nodes were asked
+     * @param replies the status of each node that answered; all other members count as unreachable
+     * @param now the time at which the statuses were requested
      */
     public static ClusterVerdict of(Collection<StatusReply> replies, Instant now) {
         return new Assessment(new Replies(replies), now).verdict();
@@ -74,13 +74,13 @@ public record ClusterVerdict(
      * The verdict in one line: {@code degraded: 2 of 3 nodes; node 3 is down since 02:13; one more
      * loss stops it}.
      *
-     * @param time writes a time for the reader
+     * @param time formats a time for display
      */
     public String text(Function<Instant, String> time) {
         return state.word() + ": " + String.join("; ", reasons(time));
     }
 
-    /** The parts of that line behind the state: how many nodes are up, and what is wrong. */
+    /** The parts of {@link #text} after the state: how many nodes are up, and what is wrong. */
     public List<String> reasons(Function<Instant, String> time) {
         return new VerdictText(this, time).reasons();
     }

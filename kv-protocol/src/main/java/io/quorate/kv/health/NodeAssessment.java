@@ -10,13 +10,16 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Judges one member of a cluster. If the member answers, its own status counts, unless the leader
- * does not hear it. If it is silent, the status of the leader decides, and then the links of the
- * other nodes.
+ * Computes the {@link NodeVerdict} of one member. If the member answered, its own status counts,
+ * unless the leader has lost contact with it. Otherwise the leader's status decides, and after that
+ * the other nodes' connections to the member.
  */
 final class NodeAssessment {
 
-    /** The silence after which a member is down, if a node's status does not name its own limit. */
+    /**
+     * How long a member may be silent before it counts as down, if the observer's status has no
+     * such timeout.
+     */
     private static final long DOWN_AFTER_MILLIS = 5_000;
 
     private final Replies replies;
@@ -34,7 +37,8 @@ final class NodeAssessment {
     }
 
     NodeVerdict verdict(boolean votes) {
-        Condition condition = own.map(this::told).orElseGet(this::unheard);
+        Condition condition =
+                own.map(this::conditionFromStatus).orElseGet(this::conditionWithoutStatus);
         return new NodeVerdict(
                 node,
                 votes,
@@ -50,11 +54,14 @@ final class NodeAssessment {
     }
 
     private static String role(StatusReply reply) {
-        return elects(reply) ? "electing" : reply.getRole();
+        return isElecting(reply) ? "electing" : reply.getRole();
     }
 
-    /** Between two attempts, a voter without a leader calls itself a follower. */
-    private static boolean elects(StatusReply reply) {
+    /**
+     * Whether the node is in an election. Between two campaigns, a voter without a leader reports
+     * itself as a follower.
+     */
+    private static boolean isElecting(StatusReply reply) {
         NodeRole role = NodeRole.of(reply);
         return role.isCampaigning() || (reply.getLeader() == 0 && role == NodeRole.FOLLOWER);
     }
@@ -63,7 +70,7 @@ final class NodeAssessment {
         return value.map(OptionalLong::of).orElseGet(OptionalLong::empty);
     }
 
-    private Condition told(StatusReply reply) {
+    private Condition conditionFromStatus(StatusReply reply) {
         NodeHealth health = NodeHealth.of(reply);
         if (health == NodeHealth.STARTING) {
             return Condition.STARTING;
@@ -71,42 +78,46 @@ final class NodeAssessment {
         if (health != NodeHealth.RUNNING) {
             return Condition.STOPPED;
         }
-        boolean alone =
-                leader.filter(known -> known.getNode() != node && !hears(known)).isPresent();
-        return alone ? Condition.CUT_OFF : Condition.UP;
+        boolean cutOff =
+                leader.filter(known -> known.getNode() != node && !isInContact(known)).isPresent();
+        return cutOff ? Condition.CUT_OFF : Condition.UP;
     }
 
     /**
-     * A new leader may not have heard a node yet; then the node's own word and the link must do.
+     * Whether the observer is in contact with the member. A new leader may not have received a
+     * message from it yet; then it is enough that the member is connected and names this leader.
      */
-    private boolean hears(StatusReply observer) {
+    private boolean isInContact(StatusReply observer) {
         boolean follows =
                 own.filter(reply -> reply.getLeader() == observer.getNode()).isPresent()
                         && Replies.link(observer, node)
                                 .filter(LinkStatus::getConnected)
                                 .isPresent();
-        return follows || heardLately(observer);
+        return follows || hasRecentContact(observer);
     }
 
-    private boolean heardLately(StatusReply observer) {
+    private boolean hasRecentContact(StatusReply observer) {
         long downAfter =
                 observer.hasDownAfterMillis() ? observer.getDownAfterMillis() : DOWN_AFTER_MILLIS;
         return Replies.contact(observer, node).filter(millis -> millis < downAfter).isPresent();
     }
 
     /**
-     * Connections to a machine without power stay open for long, so a leader that hears nothing is
-     * right. So is a node that finds no leader, since it calls on all others.
+     * The condition of a member that did not answer. Connections to a machine that lost power stay
+     * open for a long time, so an open connection does not count if the leader gets no messages
+     * from the member. A node in an election is as good a witness, since it contacts all voters.
      */
-    private Condition unheard() {
-        Optional<StatusReply> caller =
-                leader.or(() -> replies.informed().filter(NodeAssessment::elects));
-        boolean silent = caller.filter(known -> !heardLately(known)).isPresent();
+    private Condition conditionWithoutStatus() {
+        Optional<StatusReply> witness =
+                leader.or(() -> replies.informed().filter(NodeAssessment::isElecting));
+        boolean silent = witness.filter(known -> !hasRecentContact(known)).isPresent();
         boolean linked = replies.linksTo(node).anyMatch(LinkStatus::getConnected);
         return linked && !silent ? Condition.UNREACHED : Condition.DOWN;
     }
 
-    /** A node is up as long as one other is connected to it. */
+    /**
+     * When the member went down: the time at which the last other node lost its connection to it.
+     */
     private Optional<Instant> lostAt() {
         return replies.linksTo(node)
                 .filter(LinkStatus::hasLostMillis)
@@ -116,7 +127,11 @@ final class NodeAssessment {
                 .map(now::minusMillis);
     }
 
-    /** Adds differences within one reply each, since replies are of different moments. */
+    /**
+     * The entries that the member has not received, plus those that it has not applied. Each
+     * difference is taken within one reply where possible, since the replies were made at different
+     * times.
+     */
     private OptionalLong lag(StatusReply reply) {
         long known = Math.max(matched(), reply.getDecided());
         long unsent =
@@ -125,7 +140,10 @@ final class NodeAssessment {
         return OptionalLong.of(Math.max(0, unsent) + Math.max(0, unapplied));
     }
 
-    /** A new leader does not know the data of a node that was lost before. */
+    /**
+     * The lag of a member that did not answer. It is unknown if the member went down before the
+     * current leader was elected.
+     */
     private OptionalLong lagWhenLost() {
         return leader.isPresent() && matched() > 0
                 ? OptionalLong.of(Math.max(0, leader.get().getDecided() - matched()))

@@ -7,18 +7,20 @@ import java.util.OptionalLong;
 /**
  * The condition of one member of a cluster.
  *
- * @param node its number
- * @param votes whether it votes
+ * @param node the member's id
+ * @param votes whether it is a voter
  * @param condition whether it takes part in the cluster
- * @param since when it was lost, if it is {@link Condition#DOWN} and a node knows
- * @param diskFull whether it has no room for writes
+ * @param since when it went down, if it is {@link Condition#DOWN} and another node knows the time
+ * @param diskFull whether its disk is too full for writes
  * @param lag the number of committed positions that it has not applied; for a node that is down,
  *     the number that it does not have, which grows with each write; empty if unknown
- * @param sinceContactMillis how long ago another node heard of it; empty if not known
- * @param role what it does, in the same words for all engines; empty unless it answers and is up
- * @param clockAheadMillis how far its clock is ahead of most, negative if behind; 0 unless it is
- *     wrong
- * @param programProblem what it reports about a missing program; empty if nothing
+ * @param sinceContactMillis the time since another node last received a message from it; empty if
+ *     unknown
+ * @param role its role, with all election phases shown as {@code electing}; empty unless it
+ *     answered and is up
+ * @param clockAheadMillis how far its clock is ahead of most other clocks, negative if it is
+ *     behind; 0 if the offset is within tolerance
+ * @param programProblem its report about a missing program; empty if there is none
  */
 public record NodeVerdict(
         int node,
@@ -32,7 +34,7 @@ public record NodeVerdict(
         long clockAheadMillis,
         String programProblem) {
 
-    /** The same with another time of its loss. */
+    /** Returns a copy with another value of {@link #since}. */
     public NodeVerdict lostAt(Instant time) {
         return new NodeVerdict(
                 node,
@@ -50,12 +52,12 @@ public record NodeVerdict(
     /** Whether a node takes part in its cluster. */
     public enum Condition {
         UP("up"),
-        /** Others hear it, though it does not answer here. */
+        /** The node did not answer the status request, but other nodes are in contact with it. */
         UNREACHED("not reached"),
         STARTING("starting"),
-        /** It runs, and the leader does not hear it. */
+        /** The node is running, but the leader has lost contact with it. */
         CUT_OFF("cut off"),
-        /** It has stopped for good because of an error, and its process still answers. */
+        /** The node has stopped permanently because of an error; its process still answers. */
         STOPPED("stopped"),
         DOWN("down");
 
@@ -65,12 +67,12 @@ public record NodeVerdict(
             this.word = word;
         }
 
-        /** The condition in a word or two for people. */
+        /** A short label for display. */
         public String word() {
             return word;
         }
 
-        /** Whether the others can count on the node. */
+        /** Whether the node can take part in a quorum. */
         public boolean isUp() {
             return this == UP || this == UNREACHED;
         }

@@ -22,14 +22,14 @@ final class Replies {
         replies.forEach(reply -> byNode.put(reply.getNode(), reply));
     }
 
-    /** The reply of a node; empty if it does not answer. */
+    /** The reply of a node; empty if the node did not answer. */
     Optional<StatusReply> of(int node) {
         return Optional.ofNullable(byNode.get(node));
     }
 
     /**
-     * The reply of the leader. If several nodes claim to lead, the newest leader counts: the others
-     * do not know of it yet.
+     * The reply of the leader. If several nodes claim to lead, the one with the highest epoch
+     * counts: the others have not learned of it yet.
      */
     Optional<StatusReply> leading() {
         return newest(running().filter(StatusReply::getLeading));
@@ -50,12 +50,12 @@ final class Replies {
         return byNode.values().stream().filter(reply -> NodeHealth.of(reply) == NodeHealth.RUNNING);
     }
 
-    /** How each other node that runs is linked to {@code node}. */
+    /** The connections of the other running nodes to {@code node}. */
     Stream<LinkStatus> linksTo(int node) {
         return running().flatMap(other -> link(other, node).stream());
     }
 
-    /** How long ago another node heard of {@code node}, in milliseconds. */
+    /** The milliseconds since any other node last received a message from {@code node}. */
     Optional<Long> sinceContact(int node) {
         return running()
                 .filter(other -> other.getNode() != node)
@@ -73,7 +73,7 @@ final class Replies {
                 .findFirst();
     }
 
-    /** How long ago the observer heard of the node, in milliseconds. */
+    /** The milliseconds since the observer last received a message from the node. */
     static Optional<Long> contact(StatusReply observer, int node) {
         return member(observer, node)
                 .filter(MemberStatus::hasSinceContactMillis)

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/** Explains the verdict on a cluster in words. */
+/** Formats the reasons of a {@link ClusterVerdict} for display. */
 final class VerdictText {
 
     private final ClusterVerdict verdict;
@@ -37,7 +37,7 @@ final class VerdictText {
             case HEALTHY, DEGRADED -> nodes;
             case READ_ONLY -> nodes + ", too many disks are full for writes";
             case NO_LEADER -> nodes + " elect one; clients wait";
-            // The others may serve clients without these.
+            // The unreachable nodes may have a quorum among themselves.
             case NO_QUORUM ->
                     nodes
                             + (up == 0
@@ -53,7 +53,10 @@ final class VerdictText {
         String name = (node.votes() ? "node " : "learner ") + node.node();
         switch (node.condition()) {
             case UP -> {}
-            case UNREACHED -> reasons.add(name + " does not answer here, and others hear it");
+            case UNREACHED ->
+                    reasons.add(
+                            name
+                                    + " is unreachable from here, but other nodes are in contact with it");
             case STARTING -> reasons.add(name + " is starting");
             case CUT_OFF -> reasons.add(name + " has no contact with the leader");
             case STOPPED ->
@@ -84,7 +87,10 @@ final class VerdictText {
         }
     }
 
-    /** A node without replicas has no loss to spare by design. */
+    /**
+     * Describes how many more failures the cluster survives. Empty for a single node, which
+     * survives none by design, and for a healthy cluster that survives some.
+     */
     private String losses(int bearable, int nodes) {
         if (nodes == 1 || (bearable > 0 && verdict.state() == ClusterVerdict.State.HEALTHY)) {
             return "";

@@ -14,40 +14,45 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs tasks that may block, such as callbacks for answers. One thread runs all tasks in order. If
- * a task blocks, another thread continues with the tasks behind it.
+ * Runs tasks that may block, such as the callbacks of completed calls, off the event loop. One
+ * worker thread runs all tasks in order. If a task blocks, a new worker takes over the tasks behind
+ * it.
  *
- * <p>Callbacks can postpone follow-up work, such as sending the calls that they make, with {@link
- * #afterwards}: it is then done once for many callbacks.
+ * <p>A task can defer follow-up work with {@link #afterwards}, such as flushing the calls that it
+ * made. That work then runs once for many tasks.
  */
 public final class Callbacks {
 
-    private static final long PATIENCE_NANOS = TimeUnit.MICROSECONDS.toNanos(500);
+    /** A task that runs longer than this counts as blocked. */
+    private static final long BLOCKED_AFTER_NANOS = TimeUnit.MICROSECONDS.toNanos(500);
 
-    /** After this number of successive tasks, their follow-up work runs. */
-    private static final int IN_A_ROW_MAX = 64;
+    /** Deferred work runs after at most this many consecutive tasks. */
+    private static final int CONSECUTIVE_TASKS_MAX = 64;
 
     private static final ExecutorService THREADS =
             Executors.newCachedThreadPool(CallbackThread::new);
 
-    /** Outlives every connection: tasks may wait for each other when the last one has ended. */
-    private static final Executor SOON =
+    /**
+     * Schedules the check for a blocked worker. It uses the JDK's shared timer, because tasks may
+     * still wait for each other after the last connection and its event loop have closed.
+     */
+    private static final Executor CHECK_TIMER =
             CompletableFuture.delayedExecutor(
-                    2 * PATIENCE_NANOS, TimeUnit.NANOSECONDS, Runnable::run);
+                    2 * BLOCKED_AFTER_NANOS, TimeUnit.NANOSECONDS, Runnable::run);
 
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
 
-    /** The follow-up work of tasks. */
+    /** The work that tasks have deferred. */
     private final Queue<Runnable> afterwards = new ConcurrentLinkedQueue<>();
 
-    /** The worker that takes tasks; null if there are no tasks. */
+    /** The active worker; null if there are no tasks. */
     private final AtomicReference<@Nullable Worker> current = new AtomicReference<>();
 
-    private final AtomicBoolean watches = new AtomicBoolean();
+    private final AtomicBoolean checkScheduled = new AtomicBoolean();
 
     private final LongSupplier nanoTime;
 
-    /** Creates it without tasks. */
+    /** Creates an empty queue of tasks. */
     public Callbacks() {
         this(System::nanoTime);
     }
@@ -62,42 +67,42 @@ public final class Callbacks {
     }
 
     /**
-     * Runs follow-up work of the present task after the tasks that wait behind it, but without much
-     * delay.
+     * Defers work of the current task until the queued tasks have run, or a bounded number of them.
      *
-     * @return false if this thread runs no task, or no task waits; {@code rest} is then not run
+     * @return false if this thread is not running a task, or no other task is queued; the caller
+     *     must then run the work itself
      */
-    public static boolean afterwards(Runnable rest) {
+    public static boolean afterwards(Runnable deferred) {
         Callbacks own =
                 Thread.currentThread() instanceof CallbackThread thread ? thread.runs : null;
         if (own == null || own.tasks.isEmpty()) {
             return false;
         }
-        own.afterwards.add(rest);
-        own.watch();
+        own.afterwards.add(deferred);
+        own.scheduleCheck();
         return true;
     }
 
-    /** Makes sure that a thread runs the added tasks. */
+    /** Starts a worker for the queued tasks, unless one is making progress. */
     public void wake() {
-        // Before a new worker takes the first one.
+        // Checked first, because a new worker removes a task at once.
         boolean several = hasSeveral();
         Worker worker = current.get();
-        boolean begins = (worker == null || worker.isStuck()) && replace(worker);
-        if (!begins || several) {
-            watch();
+        boolean started = (worker == null || worker.isBlocked()) && replace(worker);
+        if (!started || several) {
+            scheduleCheck();
         }
     }
 
     private boolean replace(@Nullable Worker worker) {
         Worker next = new Worker();
-        boolean begins =
+        boolean started =
                 current.compareAndSet(worker, next)
                         || (worker != null && current.compareAndSet(null, next));
-        if (begins) {
+        if (started) {
             THREADS.execute(next);
         }
-        return begins;
+        return started;
     }
 
     private boolean hasSeveral() {
@@ -108,10 +113,10 @@ public final class Callbacks {
         return waiting.hasNext() || !afterwards.isEmpty();
     }
 
-    /** Watches the worker while tasks wait behind its present one. */
-    private void watch() {
-        if (!isEmpty() && watches.compareAndSet(false, true)) {
-            SOON.execute(this::look);
+    /** Schedules a check for a blocked worker, if tasks are queued behind the current one. */
+    private void scheduleCheck() {
+        if (!isEmpty() && checkScheduled.compareAndSet(false, true)) {
+            CHECK_TIMER.execute(this::checkWorker);
         }
     }
 
@@ -119,8 +124,8 @@ public final class Callbacks {
         return tasks.isEmpty() && afterwards.isEmpty();
     }
 
-    private void look() {
-        watches.set(false);
+    private void checkWorker() {
+        checkScheduled.set(false);
         if (!isEmpty()) {
             wake();
         }
@@ -128,7 +133,7 @@ public final class Callbacks {
 
     private static final class CallbackThread extends Thread {
 
-        /** Whose tasks it runs; null while it runs none. */
+        /** The queue whose tasks this thread is running; null while it is idle. */
         private @Nullable Callbacks runs;
 
         CallbackThread(Runnable work) {
@@ -139,27 +144,30 @@ public final class Callbacks {
 
     private final class Worker implements Runnable {
 
-        /** Whether it has a thread already. A worker that waits for its thread is not replaced. */
+        /**
+         * Whether the worker has started. One that still waits for its thread does not count as
+         * blocked.
+         */
         private volatile boolean runs;
 
-        /** When its task began. */
-        private volatile long begun;
+        /** When the current task started. */
+        private volatile long taskStartNanos;
 
         /**
-         * The number of tasks since the last follow-up work. A new worker begins with follow-up
-         * work: the blocked task of the previous worker may wait for it.
+         * The number of tasks since deferred work last ran. A new worker starts with deferred work,
+         * because the previous worker's blocked task may be waiting for it.
          */
-        private int inARow = IN_A_ROW_MAX;
+        private int consecutiveTasks = CONSECUTIVE_TASKS_MAX;
 
-        boolean isStuck() {
-            return runs && nanoTime.getAsLong() - begun > PATIENCE_NANOS;
+        boolean isBlocked() {
+            return runs && nanoTime.getAsLong() - taskStartNanos > BLOCKED_AFTER_NANOS;
         }
 
         @Override
         public void run() {
             CallbackThread thread = (CallbackThread) Thread.currentThread();
             thread.runs = Callbacks.this;
-            begun = nanoTime.getAsLong();
+            taskStartNanos = nanoTime.getAsLong();
             runs = true;
             try {
                 runAll();
@@ -172,10 +180,10 @@ public final class Callbacks {
             while (current.get() == this) {
                 Runnable task = next();
                 if (task != null) {
-                    begun = nanoTime.getAsLong();
+                    taskStartNanos = nanoTime.getAsLong();
                     task.run();
                 } else if (current.compareAndSet(this, null)
-                        // A task may have come while this worker still seemed to take it.
+                        // A task may have been added while this worker still looked active.
                         && (isEmpty() || !current.compareAndSet(null, this))) {
                     return;
                 }
@@ -183,14 +191,14 @@ public final class Callbacks {
         }
 
         private @Nullable Runnable next() {
-            Runnable task = inARow < IN_A_ROW_MAX ? tasks.poll() : null;
+            Runnable task = consecutiveTasks < CONSECUTIVE_TASKS_MAX ? tasks.poll() : null;
             if (task != null) {
-                inARow++;
+                consecutiveTasks++;
                 return task;
             }
-            inARow = 0;
-            Runnable rest = afterwards.poll();
-            return rest == null ? tasks.poll() : rest;
+            consecutiveTasks = 0;
+            Runnable deferred = afterwards.poll();
+            return deferred == null ? tasks.poll() : deferred;
         }
     }
 }

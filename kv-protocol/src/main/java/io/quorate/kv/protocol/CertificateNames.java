@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * The names in a certificate, which identify its owner.
  *
  * @param subject the certificate's subject
- * @param uris the URIs among its alternative names
+ * @param uris the URIs among its subject alternative names
  */
 public record CertificateNames(X500Principal subject, List<String> uris) {
 
@@ -26,7 +26,7 @@ public record CertificateNames(X500Principal subject, List<String> uris) {
         uris = List.copyOf(uris);
     }
 
-    /** The names in a certificate. */
+    /** Reads the names from a certificate. */
     public static CertificateNames of(X509Certificate certificate) {
         return new CertificateNames(certificate.getSubjectX500Principal(), uris(certificate));
     }

@@ -6,15 +6,15 @@ import java.util.Optional;
 /**
  * The settings of a front end, and the service behind it.
  *
- * @param address where it listens, {@code host:port}; port 0 for any that is free
- * @param tls the files of TLS; absent for none
- * @param certificates whether clients must present certificates, if {@code tls} has authorities to
- *     trust
- * @param messageBytesMax the largest request
+ * @param address the listen address, {@code host:port}; port 0 picks a free port
+ * @param tls the TLS files; empty for plain text
+ * @param certificates whether clients must present a certificate; applies only if {@code tls} has
+ *     trusted authorities
+ * @param messageBytesMax the maximum size of a request
  * @param admission chooses the service that handles each call
  * @param administers whether the calls of {@link KvMethod#administration} are served too
- * @param node for a front end whose requests are not those of {@link KvMethod}; a server always
- *     gives it
+ * @param node access to the node, for a front end with its own commands instead of {@link
+ *     KvMethod}s; a server always provides it
  */
 public record FrontEndContext(
         String address,
@@ -25,15 +25,15 @@ public record FrontEndContext(
         boolean administers,
         Optional<KvNode> node) {
 
-    /** Whether clients show certificates. */
+    /** Whether clients must present a certificate. */
     public enum ClientCertificates {
-        /** Clients without one are refused. */
+        /** Clients without a certificate are refused. */
         REQUIRED,
         /** Clients may connect without a certificate; an untrusted one is still refused. */
         OPTIONAL
     }
 
-    /** Without a node. */
+    /** Creates a context without a {@link KvNode}. */
     public FrontEndContext(
             String address,
             Optional<KvTls> tls,
@@ -44,7 +44,7 @@ public record FrontEndContext(
         this(address, tls, certificates, messageBytesMax, admission, administers, Optional.empty());
     }
 
-    /** Without TLS and administration, and with one service for all callers. */
+    /** Creates a context without TLS and administration, with one service for all callers. */
     public FrontEndContext(String address, int messageBytesMax, KvService service) {
         this(
                 address,
@@ -55,12 +55,12 @@ public record FrontEndContext(
                 false);
     }
 
-    /** The address in its parts. */
+    /** The parsed listen address. */
     public HostPort listen() {
         return KvProtocol.endpoint(address);
     }
 
-    /** The part of the address before the port; an IPv6 one without brackets. */
+    /** The host of the listen address; an IPv6 address has no brackets. */
     public String host() {
         return listen().host();
     }

@@ -1,6 +1,6 @@
 package io.quorate.kv.protocol;
 
-/** Decides which callers are served. Front ends ask it for every call, before it has any effect. */
+/** Authorizes calls. A front end consults it for every call, before the call has any effect. */
 @FunctionalInterface
 public interface KvAdmission {
 

@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * The sender of a call, as far as the protocol knows it.
  *
- * @param address where the call comes from
- * @param certificate the names in its certificate, if it presented one that was verified
- * @param token the text that it sent as a token, valid or not
- * @param forwarded whether the call must not be forwarded, because a node has forwarded it already,
- *     or because its sender looks for the leader itself
- * @param patience how long the sender waits for the answer; absent if the call has no timeout
+ * @param address the client's IP address
+ * @param certificate the names in the client's certificate, if it presented one that was verified
+ * @param token the token that the client sent; it has not been checked
+ * @param forwarded whether the call must not be forwarded, because a node has already forwarded it,
+ *     or because the client follows redirects to the leader itself
+ * @param patience the call's timeout; empty if it has none
  */
 public record KvCaller(
         Optional<InetAddress> address,
@@ -25,7 +25,7 @@ public record KvCaller(
         boolean forwarded,
         Optional<Duration> patience) {
 
-    /** A caller that does not say how long it waits. */
+    /** Creates a caller whose call has no timeout. */
     public KvCaller(
             Optional<InetAddress> address,
             Optional<CertificateNames> certificate,
@@ -54,7 +54,7 @@ public record KvCaller(
         return new KvCaller(address, certificate, newToken, forwarded, patience);
     }
 
-    /** The same with a call for which it waits as long as this. */
+    /** Returns a copy with this timeout. */
     public KvCaller waiting(Duration time) {
         return new KvCaller(address, certificate, token, forwarded, Optional.of(time));
     }

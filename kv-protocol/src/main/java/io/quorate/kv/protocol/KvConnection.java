@@ -4,8 +4,8 @@ import com.google.protobuf.Message;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A client's connection to one node. It connects at its first use, and again after each loss. Any
- * thread can call its methods; only {@link #awaitEnd} blocks.
+ * A client's connection to one node. It connects on first use, and reconnects after each failure.
+ * Thread-safe; only {@link #awaitEnd} blocks.
  */
 public interface KvConnection {
 
@@ -13,38 +13,39 @@ public interface KvConnection {
      * Makes a call that has one reply.
      *
      * @param timeoutNanos how long to wait for the reply
-     * @return the reply; or exceptionally a {@link KvFailure} for every kind of error; the method
-     *     itself throws nothing. Callbacks may block their thread
+     * @return a future of the reply. It fails with a {@link KvFailure} for every kind of error; the
+     *     method itself never throws. Callbacks on the future may block
      */
     <Q extends Message, A extends Message> CompletableFuture<A> call(
             KvMethod<Q, A> method, Q request, long timeoutNanos);
 
     /**
-     * Opens a stream. The sink gets no more replies than were asked for. Throws nothing: failures
-     * go to the sink.
+     * Opens a stream with flow control: the sink receives no more replies than were requested.
+     * Never throws; failures go to the sink.
      *
-     * @param replies how many replies to ask for at first; each {@link KvStream#wake} asks for one
-     *     more
-     * @param sink gets the replies, without a question whether it has room; it may ignore those
-     *     after {@link KvStream#cancel}
+     * @param replies the number of replies to request at first; each {@link KvStream#wake} requests
+     *     one more
+     * @param sink receives the replies; its {@link KvSink#hasRoom} is not consulted. It may ignore
+     *     replies that arrive after {@link KvStream#cancel}
      */
     <Q extends Message, A extends Message> KvStream open(
             KvMethod<Q, A> method, Q request, int replies, KvSink<A> sink);
 
     /**
-     * Lets the next call connect again at once if the last attempt has failed: callers decide how
-     * long to leave a node alone.
+     * Resets the backoff after a failed connection attempt, so that the next call connects at once.
+     * Callers apply their own backoff.
      */
     void reconnect();
 
     /**
-     * Begins to connect and loads what calls need, so the first one is quick. Waits for no node.
+     * Starts to connect and loads the classes that calls need, so that the first call is fast. Does
+     * not wait for the node.
      */
     default void prepare() {}
 
-    /** Closes the connection. Calls under way end. */
+    /** Closes the connection, and fails the calls in flight. */
     void close();
 
-    /** Waits a while for the end after {@link #close}. */
+    /** Waits a bounded time for {@link #close} to finish. */
     void awaitEnd() throws InterruptedException;
 }

@@ -7,7 +7,10 @@ import java.util.concurrent.CompletionException;
 /** Why a call failed: the error that the node sent, or the reason why no answer came. */
 public final class KvFailure extends RuntimeException {
 
-    /** How the message begins if no answer came; the reason follows in brackets. */
+    /**
+     * The start of the message if the node did not answer; the reason follows in parentheses. It is
+     * for display: to detect this case, use {@link #isAnswer}.
+     */
     public static final String NO_ANSWER = "the node did not answer";
 
     private static final long serialVersionUID = 1L;
@@ -21,7 +24,7 @@ public final class KvFailure extends RuntimeException {
         this.answered = answered;
     }
 
-    /** The answer of a node. */
+    /** An error that a node sends. */
     public static KvFailure answer(ErrorDetail detail) {
         return new KvFailure(detail, true);
     }
@@ -41,9 +44,9 @@ public final class KvFailure extends RuntimeException {
     }
 
     /**
-     * No answer came.
+     * The failure of a call that the node did not answer.
      *
-     * @param code a word for the reason, such as {@code UNAVAILABLE}
+     * @param code the error code, such as {@code UNAVAILABLE}
      * @param reason details; empty if only the code is known
      * @param sent whether the request may have reached the node
      */
@@ -62,7 +65,10 @@ public final class KvFailure extends RuntimeException {
                 false);
     }
 
-    /** The failure of a future that ended exceptionally. */
+    /**
+     * Unwraps the failure of a future. Any other exception becomes an {@code INTERNAL} failure with
+     * an unknown outcome.
+     */
     public static KvFailure of(Throwable failure) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null
@@ -82,7 +88,7 @@ public final class KvFailure extends RuntimeException {
         return detail;
     }
 
-    /** Whether the node answered, and so is alive. */
+    /** Whether the node sent this error, which shows that it is reachable. */
     public boolean isAnswer() {
         return answered;
     }

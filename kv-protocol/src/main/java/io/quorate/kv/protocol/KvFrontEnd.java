@@ -5,23 +5,24 @@ import java.util.OptionalInt;
 /** Serves a node's clients over one protocol. */
 public interface KvFrontEnd extends AutoCloseable {
 
-    /** The address that it listens at, {@code host:port}, with the actual port. */
+    /** The listen address, {@code host:port}, with the port that was actually bound. */
     String address();
 
     /**
-     * The number of open connections, for the status and the metrics; empty if it is not counted.
+     * The number of open connections, for the status and the metrics; empty if this front end does
+     * not count them.
      */
     default OptionalInt openConnections() {
         return OptionalInt.empty();
     }
 
-    /** Reports, if the protocol has health checks, that the node does not serve clients. */
+    /** Makes the protocol's health checks, if it has any, report that the node is not serving. */
     default void tellNotServing() {}
 
-    /** Cuts all connections at once. */
+    /** Closes all connections at once, without waiting for calls. */
     void kill();
 
-    /** Accepts no new calls, and gives running calls some time to end. */
+    /** Stops accepting calls, and waits a bounded time for the calls in flight. */
     @Override
     void close();
 }

@@ -33,7 +33,7 @@ import java.util.ServiceLoader;
  */
 public interface KvFrontEndProvider extends Provider {
 
-    /** The protocol's name for people. */
+    /** The protocol's display name. */
     default String title() {
         return name();
     }
@@ -42,14 +42,17 @@ public interface KvFrontEndProvider extends Provider {
     int defaultPort();
 
     /**
-     * Begins to serve.
+     * Binds the address and starts serving.
      *
-     * @throws IllegalStateException if the address cannot be listened at; the message names it
-     * @throws IllegalArgumentException if a file of TLS cannot be used; the message names it
+     * @throws IllegalStateException if the address cannot be bound; the message names it
+     * @throws IllegalArgumentException if a TLS file cannot be used; the message names it
      */
     KvFrontEnd serve(FrontEndContext context);
 
-    /** The protocols that nodes can serve: every {@link KvProtocol}, and those without a client. */
+    /**
+     * All protocols that nodes can serve: every {@link KvProtocol}, and the providers without a
+     * Java client.
+     */
     static Providers<KvFrontEndProvider> all() {
         return Providers.load("client protocol", ServiceLoader.load(KvFrontEndProvider.class))
                 .and(KvProtocol.all());

@@ -47,11 +47,11 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call of the protocol: one request, and one reply or a stream of them. These are the calls of
- * {@code KvService} in {@code quorate_kv.proto}.
+ * A method of the client protocol: one request, and either one reply or a stream of replies. The
+ * constants match {@code quorate_kv.proto} and {@code quorate_admin.proto}.
  *
- * <p>A protocol without streams brings one reply at a time: {@link #next} is the request for the
- * following part.
+ * <p>A protocol without streams fetches one reply at a time, and builds each following request with
+ * {@link #next}.
  *
  * @param <Q> the request
  * @param <A> the reply
@@ -88,7 +88,7 @@ public final class KvMethod<Q extends Message, A extends Message> {
                     KvRole.READ,
                     RangeRequest.getDefaultInstance(),
                     RangeReply.getDefaultInstance(),
-                    RangeRest::after);
+                    RangePaging::after);
     public static final KvMethod<ListColumnFamiliesRequest, ListColumnFamiliesReply>
             LIST_COLUMN_FAMILIES =
                     call(
@@ -144,7 +144,10 @@ public final class KvMethod<Q extends Message, A extends Message> {
                     DigestsRequest.getDefaultInstance(),
                     DigestsReply.getDefaultInstance());
 
-    /** A state is kept for one stream only: a protocol without streams brings its first piece. */
+    /**
+     * Cannot be resumed by another call, so a protocol without streams returns only the first
+     * chunk.
+     */
     public static final KvMethod<StateRequest, StateReply> STATE =
             new KvMethod<>(
                     "State",
@@ -160,7 +163,7 @@ public final class KvMethod<Q extends Message, A extends Message> {
                     QueryRequest.getDefaultInstance(),
                     QueryReply.getDefaultInstance());
 
-    // Calls of operators.
+    // Administrative methods.
     public static final KvMethod<MembersRequest, MembersReply> MEMBERS =
             call(
                     "Members",
@@ -251,14 +254,14 @@ public final class KvMethod<Q extends Message, A extends Message> {
         return new KvMethod<>(name, needs, request, reply, null);
     }
 
-    /** All calls of clients, in the order of the protocol. */
+    /** The methods of {@code KvService}, in the order of {@code quorate_kv.proto}. */
     public static List<KvMethod<?, ?>> all() {
         return ALL;
     }
 
     /**
-     * The calls of operators, those of {@code AdminService} in {@code quorate_admin.proto}. Not
-     * every protocol has them.
+     * The methods of {@code AdminService} in {@code quorate_admin.proto}. Not every protocol
+     * carries them.
      */
     public static List<KvMethod<?, ?>> administration() {
         return ADMINISTRATION;
@@ -274,31 +277,31 @@ public final class KvMethod<Q extends Message, A extends Message> {
         return needs;
     }
 
-    /** An empty request. */
+    /** The default instance of the request type. */
     public Q request() {
         return request;
     }
 
-    /** An empty reply. */
+    /** The default instance of the reply type. */
     public A reply() {
         return reply;
     }
 
-    /** Whether one request brings many replies. */
+    /** Whether the method returns a stream of replies. */
     public boolean isStream() {
         return next != null;
     }
 
     /**
-     * For a stream, the request for the part after {@code answer}; empty if that was the last part.
+     * The request that continues a stream after the given reply; empty if that reply was the last.
      *
-     * @throws IllegalStateException if it is no stream
+     * @throws IllegalStateException if the method does not return a stream
      */
-    public Optional<Q> next(Q asked, A answer) {
+    public Optional<Q> next(Q previous, A lastReply) {
         if (next == null) {
             throw new IllegalStateException(name + " has one reply");
         }
-        return next.apply(asked, answer);
+        return next.apply(previous, lastReply);
     }
 
     @Override

@@ -6,21 +6,21 @@ import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * The node behind a front end that has commands of its own, and turns those of many callers into
- * few calls. Such a front end asks {@link #refusal} for each command itself. Thread-safe; no method
- * blocks.
+ * The node, as seen by a front end that has its own commands and merges the commands of many
+ * clients into few calls. Such a front end authorizes each command itself, with {@link #refusal}.
+ * Thread-safe; no method blocks.
  */
 public interface KvNode {
 
     /**
-     * Serves calls without checking a caller. It forwards to the leader whatever the node's routing
-     * is, and does not retry.
+     * A service that does not authorize its calls. It always forwards to the leader, whatever the
+     * node's routing setting is, and does not retry.
      */
     KvService service();
 
     /**
-     * Why a caller may not do something now; empty if it may. The code is {@code UNAUTHENTICATED}
-     * or {@code PERMISSION_DENIED}.
+     * Checks that a caller has a role. Returns empty if so, and otherwise a failure with the code
+     * {@code UNAUTHENTICATED} or {@code PERMISSION_DENIED}.
      *
      * @param what the name of the command, for the message
      */
@@ -32,8 +32,8 @@ public interface KvNode {
     StatusReply status();
 
     /**
-     * The front end's calls in the status and the metrics. It adds those that do not pass its
-     * {@link KvAdmission}.
+     * The counter of this front end's calls, for the status and the metrics. The front end
+     * increments it for calls that do not go through {@link KvAdmission}.
      */
     LongAdder calls();
 }

@@ -7,26 +7,29 @@ import java.net.URISyntaxException;
 import java.util.ServiceLoader;
 import org.jspecify.annotations.Nullable;
 
-/** A protocol that carries calls between clients and nodes, with both its sides. */
+/**
+ * A protocol that carries calls between clients and nodes. It provides both the client side and the
+ * front end.
+ */
 public interface KvProtocol extends KvFrontEndProvider {
 
     /** The protocol that clients use by default. Every node serves it. */
     String DEFAULT = "grpc";
 
     /**
-     * A connection to a node, which connects when it is first used.
+     * Creates a connection to a node. It connects on first use.
      *
      * @param endpoint {@code host:port}
      * @param security TLS, and the token that identifies the client
-     * @throws IllegalArgumentException if a file of TLS cannot be used, or the protocol cannot call
-     *     such a host; the message names it
+     * @throws IllegalArgumentException if a TLS file cannot be used, or the host is invalid for
+     *     this protocol; the message names the file or host
      */
     KvConnection connect(String endpoint, KvSecurity security);
 
     /**
-     * A connection to an endpoint that a node has named. If this protocol cannot call such a host,
-     * its calls fail with the reason, as they do if no node listens there, until {@link
-     * KvConnection#reconnect} succeeds.
+     * Like {@link #connect(String, KvSecurity)}, but never throws; meant for endpoints that a node
+     * has named. If the connection cannot be created, its calls fail as {@code UNAVAILABLE} with
+     * the reason, until {@link KvConnection#reconnect} succeeds.
      */
     default KvConnection connectionTo(String endpoint, KvSecurity security) {
         try {
@@ -37,16 +40,16 @@ public interface KvProtocol extends KvFrontEndProvider {
         }
     }
 
-    /** A connection to a node, without TLS and without a token. */
+    /** Creates a connection without TLS and without a token. */
     default KvConnection connect(String endpoint) {
         return connect(endpoint, KvSecurity.NONE);
     }
 
     /**
-     * An endpoint in its parts, for {@link #connect}.
+     * Parses and validates an endpoint for {@link #connect}.
      *
-     * @throws IllegalArgumentException if it is not {@code host:port}, or its host has letters that
-     *     no name can have
+     * @throws IllegalArgumentException if it is not {@code host:port}, or its host contains
+     *     characters that no host name can have
      */
     static HostPort endpoint(String text) {
         HostPort endpoint =
@@ -78,28 +81,28 @@ public interface KvProtocol extends KvFrontEndProvider {
     }
 
     /**
-     * The protocol with this name. The property {@code quorate.protocol.NAME} may name its class:
-     * for a short command, searching all jars would take longer than the call.
+     * Finds a protocol by name. The system property {@code quorate.protocol.NAME} may name its
+     * class, which spares a short-lived process the search through all jars.
      *
      * @throws io.quorate.api.ConsensusException with {@link io.quorate.api.ConsensusError.Invalid}
      *     if there is no such protocol; the message lists the available ones
      */
     static KvProtocol named(String name) {
-        @Nullable String told = System.getProperty("quorate.protocol." + name);
-        if (told != null) {
+        @Nullable String className = System.getProperty("quorate.protocol." + name);
+        if (className != null) {
             try {
-                return Class.forName(told)
+                return Class.forName(className)
                         .asSubclass(KvProtocol.class)
                         .getDeclaredConstructor()
                         .newInstance();
             } catch (ReflectiveOperationException e) {
-                // Another version may have it elsewhere.
+                // The property may be outdated: fall back to the service loader.
             }
         }
         return all().named(name);
     }
 
-    /** All protocols whose libraries are there. */
+    /** All protocols on the class path. */
     static Providers<KvProtocol> all() {
         return Providers.load("protocol", ServiceLoader.load(KvProtocol.class));
     }

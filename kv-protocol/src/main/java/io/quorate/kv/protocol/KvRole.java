@@ -7,15 +7,15 @@ import java.util.Locale;
  * it. Each call of the protocol needs one role.
  */
 public enum KvRole {
-    /** Reads data, and asks for the status of nodes. */
+    /** May read data and the status of nodes. */
     READ,
-    /** Writes. */
+    /** May write data. */
     WRITE,
     /**
-     * Acts as a node of the same cluster: forwards calls, and asks for digests and whole states.
+     * May act as a node of the same cluster: forward calls, and fetch digests and complete states.
      */
     NODE,
-    /** Administers. */
+    /** May make administrative calls. */
     ADMIN;
 
     /** Whether a caller with this role may make calls that need {@code needed}. */
@@ -23,7 +23,7 @@ public enum KvRole {
         return compareTo(needed) >= 0;
     }
 
-    /** The name in files, such as {@code read}. */
+    /** The role's name in configuration files, such as {@code read}. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -6,12 +6,12 @@ import java.util.Optional;
 /**
  * How a client encrypts its calls, and identifies itself.
  *
- * @param tls the files of TLS; absent for none
- * @param token the token that it sends with each call; absent for none
- * @param plainTokens whether the token may also go to other machines without TLS, where everybody
- *     on the network path can read it
- * @param forwards whether nodes must not forward its calls: it forwards those of others, or looks
- *     for the leader itself
+ * @param tls the TLS files; empty for plain text
+ * @param token the token that is sent with each call; empty for none
+ * @param plainTokens whether the token may be sent to other machines without TLS, where anyone on
+ *     the network path can read it
+ * @param forwards whether nodes must not forward this client's calls, because the client is itself
+ *     a forwarding node, or follows redirects to the leader
  */
 public record KvSecurity(
         Optional<KvTls> tls, Optional<KvToken> token, boolean plainTokens, boolean forwards) {
@@ -20,22 +20,25 @@ public record KvSecurity(
     public static final KvSecurity NONE =
             new KvSecurity(Optional.empty(), Optional.empty(), false, false);
 
-    /** The same with TLS. */
+    /** Returns a copy that uses TLS. */
     public KvSecurity over(KvTls files) {
         return new KvSecurity(Optional.of(files), token, plainTokens, forwards);
     }
 
-    /** The same with a token. */
-    public KvSecurity showing(KvToken shown) {
-        return new KvSecurity(tls, Optional.of(shown), plainTokens, forwards);
+    /** Returns a copy that sends a token. */
+    public KvSecurity showing(KvToken newToken) {
+        return new KvSecurity(tls, Optional.of(newToken), plainTokens, forwards);
     }
 
-    /** The same for calls that nodes do not forward. */
+    /** Returns a copy whose calls nodes do not forward. */
     public KvSecurity forwarding() {
         return new KvSecurity(tls, token, plainTokens, true);
     }
 
-    /** Whether the token, if there is one, may be shown at an endpoint. */
+    /**
+     * Whether a token may be sent to an endpoint: over TLS, to this machine, or if plain tokens are
+     * allowed.
+     */
     public boolean mayShowTokenAt(String endpoint) {
         String host = HostPort.findLenient(endpoint).map(HostPort::host).orElse(endpoint);
         return tls.isPresent() || plainTokens || HostPort.isLoopback(host);
@@ -43,11 +46,11 @@ public record KvSecurity(
 
     /** The token that is sent with each call to an endpoint. */
     public Optional<KvToken> tokenAt(String endpoint) {
-        return token.filter(shown -> mayShowTokenAt(endpoint));
+        return token.filter(newToken -> mayShowTokenAt(endpoint));
     }
 
     /**
-     * Reads the files of TLS, so that mistakes in them are reported before anything is sent.
+     * Reads the TLS files, so that errors in them are reported before anything is sent.
      *
      * @throws IllegalArgumentException if a file cannot be used; the message names it
      */

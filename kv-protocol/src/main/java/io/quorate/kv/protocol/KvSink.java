@@ -1,22 +1,22 @@
 package io.quorate.kv.protocol;
 
 /**
- * Where the replies of a stream go. Called by one thread at a time, also while the stream is being
- * opened.
+ * Receives the replies of a stream. It is called by one thread at a time, possibly before the
+ * method that opens the stream has returned.
  *
  * @param <A> the reply
  */
 public interface KvSink<A> {
 
     /**
-     * Whether it takes a reply now. If not, {@link KvStream#wake} is called when it does; until
-     * then nothing is sent.
+     * Whether the sink can accept a reply now. If not, the sender pauses until the sink's owner
+     * calls {@link KvStream#wake}.
      */
     boolean hasRoom();
 
     void send(A reply);
 
-    /** All replies were sent. The last call. */
+    /** The stream is complete. No other method is called after this. */
     void end();
 
     /** The stream has failed. No other method is called after this. */

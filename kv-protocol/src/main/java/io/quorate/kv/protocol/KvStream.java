@@ -1,9 +1,9 @@
 package io.quorate.kv.protocol;
 
-/** A stream of replies, as its caller sees it. Any thread may call its methods. */
+/** The receiver's handle on a stream of replies, for flow control and cancellation. Thread-safe. */
 public interface KvStream {
 
-    /** A stream that has ended before it began. */
+    /** A handle that does nothing, for a stream that has already ended. */
     KvStream NOTHING =
             new KvStream() {
                 @Override
@@ -13,9 +13,9 @@ public interface KvStream {
                 public void cancel() {}
             };
 
-    /** There is room for one more reply. */
+    /** Requests one more reply. */
     void wake();
 
-    /** No more replies are wanted. */
+    /** Cancels the stream. */
     void cancel();
 }

@@ -22,8 +22,8 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * TLS between clients and nodes. Files are in PEM or DER, and are read when a front end or a client
- * is created.
+ * The files for TLS between clients and nodes, and the one place that builds TLS contexts from
+ * them. The files are in PEM or DER format, and are read when a front end or a client is created.
  *
  * <p>A node has a certificate that names its host. If it also has authorities to trust, clients
  * need certificates signed by them; otherwise it accepts any client. A client trusts the given
@@ -39,7 +39,7 @@ public record KvTls(Optional<Path> certificate, Optional<Path> key, Optional<Pat
     private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
 
     /**
-     * Checks that a certificate and its key come together.
+     * Checks that the certificate and the key are either both given or both absent.
      *
      * @throws IllegalArgumentException if there is a certificate without a key, or a key without
      *     one
@@ -51,7 +51,7 @@ public record KvTls(Optional<Path> certificate, Optional<Path> key, Optional<Pat
         }
     }
 
-    /** A client that trusts these authorities, and shows no certificate. */
+    /** TLS for a client that trusts these authorities and presents no certificate. */
     public static KvTls trusting(Path authorities) {
         return new KvTls(Optional.empty(), Optional.empty(), Optional.of(authorities));
     }

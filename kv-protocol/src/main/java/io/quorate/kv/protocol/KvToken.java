@@ -11,10 +11,10 @@ import java.security.MessageDigest;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** A secret that identifies a caller. It is never printed: its text is {@code ***}. */
+/** A secret that identifies a caller. {@link #toString} hides it. */
 public final class KvToken {
 
-    /** The longest token. */
+    /** The maximum length of a token. */
     public static final int LETTERS_MAX = 512;
 
     private static final Pattern FORM = Pattern.compile("[!-~]{1," + LETTERS_MAX + "}");
@@ -26,10 +26,11 @@ public final class KvToken {
     }
 
     /**
-     * A token.
+     * Creates a token, and checks its form.
      *
-     * @param secret 1 to {@value #LETTERS_MAX} visible letters of ASCII
-     * @throws IllegalArgumentException if it is something else; the message does not repeat it
+     * @param secret 1 to {@value #LETTERS_MAX} visible ASCII characters
+     * @throws IllegalArgumentException if the secret has another form; the message does not contain
+     *     it
      */
     public static KvToken of(String secret) {
         if (!FORM.matcher(secret).matches()) {
@@ -39,15 +40,15 @@ public final class KvToken {
         return new KvToken(secret);
     }
 
-    /** The text that a caller shows as its token, valid or not. */
+    /** Wraps the text that a caller sent as its token, without checking its form. */
     public static KvToken shown(String text) {
         return new KvToken(text);
     }
 
     /**
-     * The token in a file that contains only the token and white space.
+     * Reads a token from a file that contains only the token and white space.
      *
-     * @throws IllegalArgumentException if there is none; the message names the file
+     * @throws IllegalArgumentException if the file holds no valid token; the message names the file
      */
     public static KvToken read(Path file) {
         try {

@@ -19,7 +19,8 @@ final class NoConnection implements KvConnection {
     private boolean closed;
 
     /**
-     * @param connect tries again; throws {@link IllegalArgumentException} if that fails
+     * @param connect makes another attempt to create the connection; throws {@link
+     *     IllegalArgumentException} if that fails
      */
     NoConnection(String reason, Supplier<KvConnection> connect) {
         this.reason = reason;
@@ -33,28 +34,28 @@ final class NoConnection implements KvConnection {
     @Override
     public <Q extends Message, A extends Message> CompletableFuture<A> call(
             KvMethod<Q, A> method, Q request, long timeoutNanos) {
-        KvConnection present = connection;
-        return present == null
+        KvConnection current = connection;
+        return current == null
                 ? CompletableFuture.failedFuture(failure())
-                : present.call(method, request, timeoutNanos);
+                : current.call(method, request, timeoutNanos);
     }
 
     @Override
     public <Q extends Message, A extends Message> KvStream open(
             KvMethod<Q, A> method, Q request, int replies, KvSink<A> sink) {
-        KvConnection present = connection;
-        if (present == null) {
+        KvConnection current = connection;
+        if (current == null) {
             sink.fail(failure());
             return KvStream.NOTHING;
         }
-        return present.open(method, request, replies, sink);
+        return current.open(method, request, replies, sink);
     }
 
     @Override
     public synchronized void reconnect() {
-        KvConnection present = connection;
-        if (present != null) {
-            present.reconnect();
+        KvConnection current = connection;
+        if (current != null) {
+            current.reconnect();
         } else if (!closed) {
             try {
                 connection = connect.get();
@@ -67,17 +68,17 @@ final class NoConnection implements KvConnection {
     @Override
     public synchronized void close() {
         closed = true;
-        KvConnection present = connection;
-        if (present != null) {
-            present.close();
+        KvConnection current = connection;
+        if (current != null) {
+            current.close();
         }
     }
 
     @Override
     public void awaitEnd() throws InterruptedException {
-        KvConnection present = connection;
-        if (present != null) {
-            present.awaitEnd();
+        KvConnection current = connection;
+        if (current != null) {
+            current.awaitEnd();
         }
     }
 }

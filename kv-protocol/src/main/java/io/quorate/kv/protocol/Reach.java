@@ -7,13 +7,13 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Tracks whether a node is reachable from this machine. After a call that could not be sent, it
- * probes the node in the background until the node answers. So later calls need not wait to find
- * out.
+ * pings the node in the background until the node answers, so that later calls need not wait for a
+ * connect timeout.
  */
 public final class Reach implements AutoCloseable {
 
-    private static final long PROBE_NANOS = TimeUnit.SECONDS.toNanos(5);
-    private static final long PAUSE_MILLIS = 1_000;
+    private static final long PROBE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long PROBE_INTERVAL_MILLIS = 1_000;
 
     private final KvConnection connection;
     private final Executor later;
@@ -23,24 +23,26 @@ public final class Reach implements AutoCloseable {
 
     /** Assumes at first that the node is reachable. */
     public Reach(KvConnection connection) {
-        this(connection, CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS));
+        this(
+                connection,
+                CompletableFuture.delayedExecutor(PROBE_INTERVAL_MILLIS, TimeUnit.MILLISECONDS));
     }
 
     /**
-     * @param later runs a task after a pause
+     * @param later runs a task after the probe interval
      */
     Reach(KvConnection connection, Executor later) {
         this.connection = connection;
         this.later = later;
     }
 
-    /** Notes that the node answered. */
+    /** Records that the node answered. */
     public synchronized void answered() {
         lost = false;
     }
 
     /**
-     * Notes that a call ended without an answer.
+     * Records that a call failed without an answer.
      *
      * @param sent whether the request may have reached the node
      */
@@ -55,7 +57,7 @@ public final class Reach implements AutoCloseable {
         probe();
     }
 
-    /** Whether the last call could not be sent, and the node has given no sign of life since. */
+    /** Whether a call could not be sent, and the node has not answered since. */
     public synchronized boolean isLost() {
         return lost;
     }
@@ -69,7 +71,7 @@ public final class Reach implements AutoCloseable {
         }
         connection.reconnect();
         connection
-                .call(KvMethod.PING, PingRequest.getDefaultInstance(), PROBE_NANOS)
+                .call(KvMethod.PING, PingRequest.getDefaultInstance(), PROBE_TIMEOUT_NANOS)
                 .whenComplete(
                         (reply, failure) -> {
                             if (failure == null || KvFailure.of(failure).isAnswer()) {

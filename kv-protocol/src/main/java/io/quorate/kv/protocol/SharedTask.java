@@ -5,47 +5,47 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 
 /**
- * A task for what many threads leave in a queue. It runs once for all requests that came before it
- * began, so what gathers while it waits for its thread is taken in one go.
+ * Coalesces the requests of many threads to run one task, typically one that drains a queue. The
+ * task runs once for all requests that were made before it started.
  */
 public final class SharedTask {
 
-    private final Predicate<Runnable> postpone;
+    private final Predicate<Runnable> defer;
     private final Executor executor;
     private final Runnable task;
-    private final Runnable hand = this::handOver;
+    private final Runnable dispatchTask = this::dispatch;
     private final Runnable run = this::run;
 
-    /** Whether it is to run, and has not begun. */
+    /** Whether a run is scheduled and has not started. */
     private final AtomicBoolean requested = new AtomicBoolean();
 
     /**
-     * Creates it at rest.
+     * Creates the task, without scheduling it.
      *
-     * @param postpone may keep what it is given, and run it once the thread that makes the request
-     *     has brought the others that come with it; returns false if it does not
-     * @param executor runs what it is given, also when its threads have ended
-     * @param task takes everything that is in the queue
+     * @param defer defers the wake-up to the end of the calling thread's current batch, and returns
+     *     true; returns false if the thread is not in a batch
+     * @param executor runs the task; must not throw, even after it has shut down
+     * @param task drains the queue
      */
-    public SharedTask(Predicate<Runnable> postpone, Executor executor, Runnable task) {
-        this.postpone = postpone;
+    public SharedTask(Predicate<Runnable> defer, Executor executor, Runnable task) {
+        this.defer = defer;
         this.executor = executor;
         this.task = task;
     }
 
-    /** Makes sure that the task begins after this call. Any thread. */
+    /** Ensures that the task starts at some time after this call. Thread-safe. */
     public void request() {
-        if (!requested.get() && requested.compareAndSet(false, true) && !postpone.test(hand)) {
-            handOver();
+        if (!requested.get() && requested.compareAndSet(false, true) && !defer.test(dispatchTask)) {
+            dispatch();
         }
     }
 
-    private void handOver() {
+    private void dispatch() {
         executor.execute(run);
     }
 
     private void run() {
-        // First: what comes while the task runs may come too late for it.
+        // Reset first: the task may miss an item that is added while it runs.
         requested.set(false);
         task.run();
     }

@@ -7,9 +7,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One timer for the deadlines of many calls, most of which end before their deadline. It runs a
- * task at the earliest deadline; the task then names the remaining deadlines with {@link #by}. Only
- * the thread of the timer uses it.
+ * One timer for the deadlines of many calls, most of which complete in time. It runs a task at the
+ * earliest deadline; the task must then register the remaining deadlines again with {@link #by}.
+ * Only the timer's own thread may use it.
  */
 public final class SharedTimer {
 
@@ -18,14 +18,14 @@ public final class SharedTimer {
     private @Nullable ScheduledFuture<?> next;
     private long nextNanos;
 
-    /** Creates it without a deadline. */
+    /** Creates a timer with no deadline. */
     public SharedTimer(ScheduledExecutorService timer, Runnable task) {
         this.timer = timer;
         this.task = task;
     }
 
     /**
-     * Runs the task when a deadline is over, if not before.
+     * Ensures that the task runs no later than a deadline.
      *
      * @param deadlineNanos by {@link System#nanoTime}
      */
@@ -39,7 +39,7 @@ public final class SharedTimer {
         try {
             next = timer.schedule(this::run, delay, TimeUnit.NANOSECONDS);
         } catch (RejectedExecutionException e) {
-            // Its owner is being closed, and ends its calls itself.
+            // The owner is shutting down, and fails its calls itself.
             next = null;
         }
     }
@@ -49,7 +49,7 @@ public final class SharedTimer {
         task.run();
     }
 
-    /** Forgets all deadlines. */
+    /** Clears all deadlines. */
     public void cancel() {
         if (next != null) {
             next.cancel(false);

@@ -1,6 +1,6 @@
 /**
- * The protocol between clients and nodes: its calls, the services that handle them, and the
- * providers of the networks that carry them.
+ * The protocol between clients and nodes: its methods, the interfaces that carry and serve them,
+ * and the limits, TLS and batching that all implementations share.
  */
 @NullMarked
 package io.quorate.kv.protocol;

@@ -195,7 +195,7 @@ class ClusterVerdictTest {
     }
 
     @Test
-    void olderNodesTellNoQuorumAndAreJudgedByTheirLeader() {
+    void olderNodesReportNoQuorumRuleAndAreJudgedByTheirLeader() {
         FakeCluster cluster = three().lost(3, HOUR).withAll(StatusReply.Builder::clearQuorum);
         assertThat(cluster.text()).isEqualTo("degraded: 2 of 3 nodes; node 3 is down since 11:00");
         assertThat(cluster.verdict().bearableLosses()).isEmpty();
@@ -232,7 +232,7 @@ class ClusterVerdictTest {
     }
 
     @Test
-    void nodesThatHangAreDownWhenAnElectionHearsNothingOfThem() {
+    void hangingNodesAreDownIfACandidateGetsNoMessageFromThem() {
         for (String step :
                 List.of("pre-candidate", "candidate", "probing", "preparing", "follower")) {
             FakeCluster cluster = three().unreached(1).unreached(2);

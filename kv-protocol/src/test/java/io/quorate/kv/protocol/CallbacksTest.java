@@ -76,7 +76,7 @@ class CallbacksTest {
     }
 
     @Test
-    void whatABlockedTaskWaitsForComesBeforeFurtherTasks() throws InterruptedException {
+    void deferredWorkOfABlockedTaskRunsBeforeOtherTasks() throws InterruptedException {
         int tasks = 40;
         AtomicInteger begun = new AtomicInteger();
         Queue<Integer> begunBefore = new ConcurrentLinkedQueue<>();

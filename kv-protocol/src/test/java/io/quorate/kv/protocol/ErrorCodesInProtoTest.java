@@ -28,7 +28,7 @@ class ErrorCodesInProtoTest {
                     KvErrorCode.UNIMPLEMENTED);
 
     @Test
-    void fileListsWhatNodesSay() throws IOException, IllegalAccessException {
+    void fileListsTheCodesThatNodesSend() throws IOException, IllegalAccessException {
         Matcher comment =
                 CODES.matcher(Files.readString(Path.of("src/main/protobuf/quorate_kv.proto")));
         assertThat(comment.find()).isTrue();

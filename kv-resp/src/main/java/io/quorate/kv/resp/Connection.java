@@ -11,7 +11,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.DuplexChannel;
 import io.quorate.api.Bytes;
-import io.quorate.kv.resp.batch.Lanes;
+import io.quorate.kv.resp.batch.Batchers;
 import io.quorate.kv.resp.batch.Pipeline;
 import io.quorate.kv.resp.command.Client;
 import io.quorate.kv.resp.command.Server;
@@ -21,50 +21,51 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Moves the requests of one client into its pipeline, and the replies out. While the pipeline is
- * full or too many replies are unread, it stops reading.
+ * The Netty handler of one client: it feeds requests into the client's {@link Pipeline}, and writes
+ * the replies. It stops reading while the pipeline is full or too many replies are unread.
  */
 final class Connection extends ChannelInboundHandlerAdapter implements Pipeline.Owner {
 
     private static final Logger LOG = LoggerFactory.getLogger(Connection.class);
 
-    /** How long a client may stay unknown and silent, or leave its replies unread. */
+    /** How long a client may stay idle without authenticating, or leave its replies unread. */
     private static final long STALL_SECONDS = 60;
 
-    /** A write that waits takes this much memory, however short it is. */
+    /** The minimum memory that a queued write is charged, however short it is. */
     private static final int WRITE_BYTES_MIN = 256;
 
     enum Event {
-        /** Comes every second. */
+        /** Fired every second, to enforce the timeouts. */
         CHECK_IDLE,
-        /** The node stops: answer what has begun, and close. */
+        /** The node is shutting down: answer the accepted requests, and then close. */
         DRAIN
     }
 
     private final Client client;
     private final Channel channel;
-    private final Buffers buffers;
-    private final Input input;
+    private final BufferLimits buffers;
+    private final RequestReader input;
     private final Pipeline pipeline;
     private long unreadBytes;
     private long countedBytes;
     private boolean inputEnded;
     private boolean ended;
 
-    private Connection(Client client, Lanes lanes, Buffers buffers) {
+    private Connection(Client client, Batchers batchers, BufferLimits buffers) {
         this.client = client;
         this.channel = client.channel();
         this.buffers = buffers;
-        this.input = new Input(client);
-        this.pipeline = new Pipeline(lanes, this);
+        this.input = new RequestReader(client);
+        this.pipeline = new Pipeline(batchers, this);
     }
 
     /** Serves a new connection, unless there are too many. */
-    static void serve(Channel channel, Server server, Lanes lanes, Buffers buffers) {
+    static void serve(Channel channel, Server server, Batchers batchers, BufferLimits buffers) {
         server.admit(channel)
                 .ifPresentOrElse(
                         client ->
-                                channel.pipeline().addLast(new Connection(client, lanes, buffers)),
+                                channel.pipeline()
+                                        .addLast(new Connection(client, batchers, buffers)),
                         () ->
                                 channel.writeAndFlush(
                                                 Unpooled.copiedBuffer(
@@ -94,7 +95,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Pipeline.
         }
         if (!countMemory() && client.isEvictable()) {
             LOG.warn(
-                    "closes the RESP connection of {}: all connections hold more than {} bytes;"
+                    "closing the RESP connection of {}: all connections hold more than {} bytes;"
                             + " send less at once, and read the replies",
                     channel.remoteAddress(),
                     buffers.totalBytesMax());
@@ -112,10 +113,10 @@ final class Connection extends ChannelInboundHandlerAdapter implements Pipeline.
 
     private boolean isBackedUp() {
         return unreadBytes
-                >= (input.wasAuthenticated() ? buffers.unreadBytesMax() : Buffers.SMALL_BYTES);
+                >= (input.wasAuthenticated() ? buffers.unreadBytesMax() : BufferLimits.SMALL_BYTES);
     }
 
-    /** Sends the replies that are due in one write, and returns whether there were any. */
+    /** Sends all replies that are ready in one write, and returns whether there were any. */
     private boolean sendReplies() {
         Bytes reply = pipeline.nextReply();
         if (reply == null) {
@@ -156,7 +157,10 @@ final class Connection extends ChannelInboundHandlerAdapter implements Pipeline.
         return buffers.resize(before, countedBytes);
     }
 
-    /** Closes the connection after the replies that were sent already. */
+    /**
+     * Drops the pending requests, and closes the connection once the replies written so far are
+     * flushed.
+     */
     @Override
     public void abandon() {
         boolean stillSends = !input.isExhausted();
@@ -166,8 +170,8 @@ final class Connection extends ChannelInboundHandlerAdapter implements Pipeline.
     }
 
     /**
-     * Closing with unread requests would reset the connection and lose replies, so they are
-     * discarded for a moment first.
+     * Closing a socket with unread input resets the connection, which can lose replies. So if the
+     * client is still sending, its input is first discarded for a second.
      */
     private void closeAfterReplies(boolean stillSends) {
         if (stillSends && channel instanceof DuplexChannel socket) {

@@ -19,7 +19,7 @@ import io.quorate.kv.protocol.FrontEndContext;
 import io.quorate.kv.protocol.FrontEndLimits;
 import io.quorate.kv.protocol.KvFrontEnd;
 import io.quorate.kv.protocol.KvNode;
-import io.quorate.kv.resp.batch.Lanes;
+import io.quorate.kv.resp.batch.Batchers;
 import io.quorate.kv.resp.command.Client;
 import io.quorate.kv.resp.command.Server;
 import java.net.InetSocketAddress;
@@ -32,8 +32,8 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 
 /**
- * Listens for clients. Each thread batches the commands of its own connections, so there are few
- * threads.
+ * Accepts RESP connections. Each event loop batches the commands of its own connections, so having
+ * few event loops keeps the batches large.
  */
 final class RespFrontEnd implements KvFrontEnd {
 
@@ -44,8 +44,8 @@ final class RespFrontEnd implements KvFrontEnd {
     private final FrontEndContext context;
     private final Server server;
     private final Optional<Supplier<SSLEngine>> tls;
-    private final Buffers buffers = new Buffers(FrontEndLimits.DEFAULT);
-    private final Map<EventExecutor, Lanes> lanes = new ConcurrentHashMap<>();
+    private final BufferLimits buffers = new BufferLimits(FrontEndLimits.DEFAULT);
+    private final Map<EventExecutor, Batchers> batchers = new ConcurrentHashMap<>();
     private final EventLoopGroup threads;
     private final Channel listener;
     private final String address;
@@ -68,7 +68,7 @@ final class RespFrontEnd implements KvFrontEnd {
                                 ((InetSocketAddress) listener.localAddress()).getPort())
                         .toString();
         threads.scheduleWithFixedDelay(
-                () -> tellAll(Connection.Event.CHECK_IDLE), 1, 1, TimeUnit.SECONDS);
+                () -> notifyClients(Connection.Event.CHECK_IDLE), 1, 1, TimeUnit.SECONDS);
     }
 
     private Channel listen() {
@@ -102,13 +102,13 @@ final class RespFrontEnd implements KvFrontEnd {
             Connection.serve(
                     channel,
                     server,
-                    lanes.computeIfAbsent(
-                            channel.eventLoop(), loop -> new Lanes(server.node(), loop)),
+                    batchers.computeIfAbsent(
+                            channel.eventLoop(), loop -> new Batchers(server.node(), loop)),
                     buffers);
         }
     }
 
-    private void tellAll(Connection.Event event) {
+    private void notifyClients(Connection.Event event) {
         server.clients()
                 .forEach(client -> client.channel().pipeline().fireUserEventTriggered(event));
     }
@@ -133,7 +133,7 @@ final class RespFrontEnd implements KvFrontEnd {
     @Override
     public void close() {
         if (stopListening()) {
-            tellAll(Connection.Event.DRAIN);
+            notifyClients(Connection.Event.DRAIN);
             long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(CLOSE_SECONDS);
             for (Client client : server.clients()) {
                 client.channel()

@@ -88,7 +88,7 @@ class BatchesTest {
     }
 
     @Test
-    void closesIfTheSessionExpiresWhileAnAttemptIsInDoubt() {
+    void closesIfTheSessionExpiresWhileAnOutcomeIsUnknown() {
         client.ask("incr n");
         node.faults.add(BatchesTest::loseReply);
         client.ask("incr n");
@@ -100,7 +100,7 @@ class BatchesTest {
     }
 
     @Test
-    void aWriteThatWasGivenUpCannotRunAfterALaterOne() {
+    void anAbandonedWriteCannotRunAfterALaterOne() {
         CompletableFuture<Void> arrives = new CompletableFuture<>();
         node.faults.add(run -> arrives.thenCompose(now -> run.get()));
         node.otherwise = run -> FakeNode.failed(KvErrorCode.NOT_LEADER);
@@ -128,7 +128,7 @@ class BatchesTest {
     }
 
     @Test
-    void tellsOfARefusalThatComesSlowly() {
+    void reportsARefusalThatArrivesSlowly() {
         Deque<CompletableFuture<Void>> open = new ArrayDeque<>();
         node.otherwise =
                 run -> {

@@ -48,7 +48,7 @@ class ConnectionTest {
     }
 
     @Test
-    void anUnknownCallerGetsLittleRoomAndTime() {
+    void anUnauthenticatedCallerGetsLittleMemoryAndTime() {
         node.tokens.put("w", KvRole.WRITE);
         assertThat(frontEnd.connect().ask(set(20_000))).endsWith("unauthenticated bulk length");
         assertThat(client.ask("auth w", set(20_000))).isEqualTo("+OK +OK");

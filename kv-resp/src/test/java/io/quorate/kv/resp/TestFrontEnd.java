@@ -8,7 +8,7 @@ import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
-import io.quorate.kv.resp.batch.Lanes;
+import io.quorate.kv.resp.batch.Batchers;
 import io.quorate.kv.resp.command.Server;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -17,10 +17,10 @@ import java.util.concurrent.atomic.AtomicLong;
 final class TestFrontEnd {
 
     final FakeNode node = new FakeNode();
-    final Buffers buffers = new Buffers(2 << 20, 6 << 20, new AtomicLong());
+    final BufferLimits buffers = new BufferLimits(2 << 20, 6 << 20, new AtomicLong());
     private final EmbeddedChannel loop = new EmbeddedChannel();
     private final Server server = new Server(node);
-    private final Lanes lanes = new Lanes(node, loop.eventLoop());
+    private final Batchers batchers = new Batchers(node, loop.eventLoop());
 
     TestFrontEnd() {
         loop.freezeTime();
@@ -32,7 +32,7 @@ final class TestFrontEnd {
         // Replies that a test leaves unread are no leak.
         peer.channel.config().setAllocator(new UnpooledByteBufAllocator(false, true));
         peer.channel.pipeline().addLast(peer);
-        Connection.serve(peer.channel, server, lanes, buffers);
+        Connection.serve(peer.channel, server, batchers, buffers);
         return peer;
     }
 

@@ -12,12 +12,12 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The threads of the connections of one client: one that reads and writes, and others as needed for
- * callbacks. They end with the last connection.
+ * The threads that the connections of one client share: an event loop, and a pool for blocking name
+ * lookups. They stop when the last connection closes.
  */
 final class ClientThreads {
 
-    /** The threads while there are connections. */
+    /** The threads, for as long as at least one connection is open. */
     static final class Running {
         private final EventLoopGroup group =
                 new MultiThreadIoEventLoopGroup(
@@ -26,13 +26,13 @@ final class ClientThreads {
                         NioIoHandler.newFactory());
         private final ExecutorService pool =
                 Executors.newCachedThreadPool(
-                        new DefaultThreadFactory("kv-client-thrift-answers", true));
+                        new DefaultThreadFactory("kv-client-thrift-resolver", true));
 
         EventLoop loop() {
             return group.next();
         }
 
-        /** Runs a task that may block; in the calling thread, if the threads have ended. */
+        /** Runs a task that may block. After shutdown, it runs on the calling thread. */
         void run(Runnable task) {
             try {
                 pool.execute(task);
@@ -41,7 +41,7 @@ final class ClientThreads {
             }
         }
 
-        private void end() {
+        private void stop() {
             group.shutdownGracefully(0, 2, TimeUnit.SECONDS).addListener(ended -> pool.shutdown());
         }
     }
@@ -49,7 +49,7 @@ final class ClientThreads {
     private @Nullable Running running;
     private int users;
 
-    /** Begins the use by one more connection. */
+    /** Returns the threads for a new connection, and starts them if necessary. */
     synchronized Running acquire() {
         Running now = running == null ? new Running() : running;
         running = now;
@@ -57,11 +57,11 @@ final class ClientThreads {
         return now;
     }
 
-    /** Ends the use by a connection. */
+    /** Releases the threads for a closed connection. */
     synchronized void release() {
         users--;
         if (users == 0 && running != null) {
-            running.end();
+            running.stop();
             running = null;
         }
     }

@@ -10,7 +10,10 @@ import org.apache.thrift.protocol.TProtocolException;
 import org.apache.thrift.transport.TMemoryBuffer;
 import org.apache.thrift.transport.TMemoryInputTransport;
 
-/** One message, in the compact or the binary protocol; the first byte identifies the protocol. */
+/**
+ * One Thrift message, in the compact or the binary protocol. Its first byte identifies the
+ * protocol.
+ */
 final class Frame {
 
     /** How a message is encoded. */
@@ -39,10 +42,10 @@ final class Frame {
     }
 
     /**
-     * Reads the head of a message. It never takes more memory than in proportion to the message's
+     * Reads the header of a message. Decoding allocates memory only in proportion to the message's
      * size.
      *
-     * @throws TException if it is no message
+     * @throws TException if the bytes are not a Thrift message
      */
     static Frame read(byte[] bytes) throws TException {
         TConfiguration bounds =
@@ -67,7 +70,7 @@ final class Frame {
                 TProtocolException.BAD_VERSION, "a message of neither protocol");
     }
 
-    /** A message in a buffer that begins with it. */
+    /** Encodes a message into a new buffer, without the length prefix. */
     static TMemoryBuffer write(Encoding encoding, TMessage head, Body body) throws TException {
         TMemoryBuffer buffer = new TMemoryBuffer(BYTES_MIN);
         TProtocol out =
@@ -88,7 +91,7 @@ final class Frame {
         return message;
     }
 
-    /** The content after the head. */
+    /** The input, positioned after the header. */
     TProtocol body() {
         return in;
     }

@@ -6,10 +6,10 @@ import io.netty.channel.Channel;
 import org.apache.thrift.transport.TMemoryBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Writes frames, each behind its length. Small ones share a buffer, and all of them a flush. */
+/** Writes length-prefixed frames. Small frames share a buffer, and all frames share one flush. */
 final class FrameBatch {
 
-    /** The largest frame that waits for others. */
+    /** The largest frame that is copied into the shared buffer. */
     static final int SMALL_BYTES = 8 << 10;
 
     private static final int BUFFER_BYTES_MAX = 32 << 10;
@@ -34,7 +34,8 @@ final class FrameBatch {
             writeGathered();
         }
         if (gathered == null) {
-            // The channel counts the written bytes, not the capacity of the buffer.
+            // Starts small and grows, because the channel's backpressure counts written bytes, not
+            // buffer capacity.
             gathered = channel.alloc().ioBuffer(bytes, BUFFER_BYTES_MAX);
         }
         gathered.writeInt(frame.length()).writeBytes(frame.getArray(), 0, frame.length());

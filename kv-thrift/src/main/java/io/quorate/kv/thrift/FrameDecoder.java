@@ -12,9 +12,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Splits a connection's bytes into frames. Each frame follows its length, which has four bytes, the
- * highest first. An invalid length is refused before anything else is read, and memory is allocated
- * only for bytes that have arrived.
+ * Splits a connection's bytes into frames, each prefixed by its length as a big-endian 32-bit
+ * integer. An invalid length is refused before anything else is read, and memory is allocated only
+ * for bytes that have arrived.
  *
  * <p>If a frame exceeds the limit but can be skipped, only its beginning is passed on, as a {@link
  * LargeFrame}.
@@ -26,7 +26,7 @@ final class FrameDecoder extends ByteToMessageDecoder {
     /** The beginning of a frame that is too large. */
     static final class LargeFrame {
 
-        /** Enough of it to identify the call. */
+        /** The first bytes, which are enough to identify the call. */
         final byte[] head;
 
         final int length;
@@ -41,13 +41,16 @@ final class FrameDecoder extends ByteToMessageDecoder {
 
     private static final int HEAD_BYTES = 128;
 
-    /** The head follows the length at once; otherwise the bytes are no frame. */
+    /**
+     * How long the first bytes of an oversized frame may take to arrive. If they take longer, the
+     * input was probably not Thrift.
+     */
     private static final long HEAD_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final int bytesMax;
     private final int skippedBytesMax;
     private final long partialBytesMax;
-    private final long patienceNanos;
+    private final long frameTimeoutNanos;
 
     /** Bytes of incomplete frames, of all connections. */
     private final AtomicLong partialBytes;
@@ -55,37 +58,43 @@ final class FrameDecoder extends ByteToMessageDecoder {
     private long ownPartialBytes;
     private @Nullable Future<?> deadline;
 
-    /** The number of bytes to skip of a frame that is too large. */
+    /** The bytes of an oversized frame that remain to be skipped. */
     private int skipped;
 
-    /** Makes a decoder that skips no frame. */
-    FrameDecoder(int bytesMax, AtomicLong partialBytes, long partialBytesMax, long patienceNanos) {
-        this(bytesMax, 0, partialBytes, partialBytesMax, patienceNanos);
+    /** Creates a decoder that treats every oversized frame as an error. */
+    FrameDecoder(
+            int bytesMax, AtomicLong partialBytes, long partialBytesMax, long frameTimeoutNanos) {
+        this(bytesMax, 0, partialBytes, partialBytesMax, frameTimeoutNanos);
     }
 
     /**
      * Creates a decoder.
      *
      * @param bytesMax the largest frame
-     * @param skippedBytesMax the largest frame that is skipped; the connection ends at a larger one
-     * @param partialBytes the bytes of incomplete frames, of all decoders that share it
-     * @param partialBytesMax the limit of their sum
-     * @param patienceNanos how long a frame may take to arrive
+     * @param skippedBytesMax the largest oversized frame that is skipped; a larger one closes the
+     *     connection
+     * @param partialBytes the bytes of incomplete frames, summed over all decoders that share this
+     *     counter
+     * @param partialBytesMax the limit of that sum
+     * @param frameTimeoutNanos how long a frame may take to arrive
      */
     FrameDecoder(
             int bytesMax,
             int skippedBytesMax,
             AtomicLong partialBytes,
             long partialBytesMax,
-            long patienceNanos) {
+            long frameTimeoutNanos) {
         this.bytesMax = bytesMax;
         this.skippedBytesMax = skippedBytesMax;
         this.partialBytes = partialBytes;
         this.partialBytesMax = partialBytesMax;
-        this.patienceNanos = patienceNanos;
+        this.frameTimeoutNanos = frameTimeoutNanos;
     }
 
-    /** Frames that arrived together form a burst. */
+    /**
+     * Handles the frames of one read as a {@link Burst}, so that their writes are proposed
+     * together.
+     */
     @Override
     public void channelRead(ChannelHandlerContext context, Object bytes) {
         Burst.run(() -> read(context, bytes));
@@ -124,11 +133,11 @@ final class FrameDecoder extends ByteToMessageDecoder {
                 in.skipBytes(HEADER_BYTES);
                 in.readBytes(frame);
                 out.add(frame);
-                forget();
+                releasePartial();
                 return;
             }
         }
-        hold(context, in.readableBytes());
+        countPartial(context, in.readableBytes());
     }
 
     private void takeHead(ChannelHandlerContext context, ByteBuf in, int length, List<Object> out) {
@@ -141,9 +150,9 @@ final class FrameDecoder extends ByteToMessageDecoder {
         in.skipBytes(HEADER_BYTES);
         in.readBytes(head);
         out.add(new LargeFrame(head, length, bytesMax));
-        forget();
+        releasePartial();
         skipped = length - size;
-        closeAfter(context, patienceNanos);
+        closeAfter(context, frameTimeoutNanos);
         skip(in);
     }
 
@@ -152,7 +161,7 @@ final class FrameDecoder extends ByteToMessageDecoder {
         in.skipBytes(here);
         skipped -= here;
         if (skipped == 0) {
-            forget();
+            releasePartial();
         }
     }
 
@@ -163,18 +172,18 @@ final class FrameDecoder extends ByteToMessageDecoder {
         }
     }
 
-    private void hold(ChannelHandlerContext context, int bytes) {
+    private void countPartial(ChannelHandlerContext context, int bytes) {
         long all = partialBytes.addAndGet(bytes - ownPartialBytes);
         ownPartialBytes = bytes;
         if (all > partialBytesMax) {
             throw new DecoderException("too many frames that are not complete");
         }
         if (bytes > 0) {
-            closeAfter(context, patienceNanos);
+            closeAfter(context, frameTimeoutNanos);
         }
     }
 
-    private void forget() {
+    private void releasePartial() {
         partialBytes.addAndGet(-ownPartialBytes);
         ownPartialBytes = 0;
         if (deadline != null) {
@@ -185,6 +194,6 @@ final class FrameDecoder extends ByteToMessageDecoder {
 
     @Override
     protected void handlerRemoved0(ChannelHandlerContext context) {
-        forget();
+        releasePartial();
     }
 }

@@ -9,8 +9,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes one reply of a stream, and cancels the stream. For a watch, this is the first reply with
- * changes or, after a while without changes, an empty one that shows that the node is alive.
+ * Serves a streaming method as a single call: it takes one reply, and then cancels the stream. For
+ * a watch, it skips an initial reply without changes, and so waits for changes or for the next
+ * heartbeat.
  */
 final class PageSink<A extends Message> implements KvSink<A> {
 
@@ -22,9 +23,7 @@ final class PageSink<A extends Message> implements KvSink<A> {
     private @Nullable KvStream stream;
 
     /**
-     * Makes a sink.
-     *
-     * @param none the reply if the stream ends before any other
+     * @param none the reply to use if the stream ends without one
      */
     PageSink(Consumer<A> onReply, Consumer<KvFailure> onFailure, A none) {
         this.onReply = onReply;
@@ -32,19 +31,19 @@ final class PageSink<A extends Message> implements KvSink<A> {
         this.none = none;
     }
 
-    /** Takes the stream, to cancel it as soon as it has brought the reply. */
-    void follow(KvStream begun) {
-        boolean over;
+    /** Sets the stream that is cancelled once its reply has arrived. */
+    void attach(KvStream opened) {
+        boolean finished;
         synchronized (this) {
-            stream = begun;
-            over = done;
+            stream = opened;
+            finished = done;
         }
-        if (over) {
-            begun.cancel();
+        if (finished) {
+            opened.cancel();
         }
     }
 
-    /** The client has gone. */
+    /** Cancels the stream, because the client no longer waits. */
     void cancel() {
         finish();
     }
@@ -56,12 +55,12 @@ final class PageSink<A extends Message> implements KvSink<A> {
 
     @Override
     public void send(A reply) {
-        if (isNews(reply) && finish()) {
+        if (isWorthReturning(reply) && finish()) {
             onReply.accept(reply);
         }
     }
 
-    private synchronized boolean isNews(A reply) {
+    private synchronized boolean isWorthReturning(A reply) {
         boolean first = isFirst;
         isFirst = false;
         return !first || !(reply instanceof WatchReply watch) || watch.getChangesCount() > 0;
@@ -82,16 +81,16 @@ final class PageSink<A extends Message> implements KvSink<A> {
     }
 
     private boolean finish() {
-        KvStream begun;
+        KvStream opened;
         synchronized (this) {
             if (done) {
                 return false;
             }
             done = true;
-            begun = stream;
+            opened = stream;
         }
-        if (begun != null) {
-            begun.cancel();
+        if (opened != null) {
+            opened.cancel();
         }
         return true;
     }

@@ -11,20 +11,20 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stream, at its client, that fetches each reply with a separate call. Only one call runs at a
- * time, so only one thread at a time calls the sink; no lock is held during that.
+ * Emulates a stream at the client by fetching each reply with a separate call. Only one call is in
+ * flight at a time, so the sink is called by one thread at a time, and without a lock.
  */
 final class PagedStream<Q extends Message, A extends Message> implements KvStream {
 
-    private static final long PAGE_NANOS_MAX = TimeUnit.SECONDS.toNanos(60);
+    private static final long PAGE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     private final KvConnection connection;
     private final KvMethod<Q, A> method;
     private final KvSink<A> sink;
     private Q request;
     private int wanted;
-    private boolean asking;
-    private boolean over;
+    private boolean fetching;
+    private boolean finished;
 
     PagedStream(
             KvConnection connection, KvMethod<Q, A> method, Q request, int wanted, KvSink<A> sink) {
@@ -36,7 +36,7 @@ final class PagedStream<Q extends Message, A extends Message> implements KvStrea
     }
 
     void begin() {
-        askOn();
+        fetchNext();
     }
 
     @Override
@@ -44,24 +44,24 @@ final class PagedStream<Q extends Message, A extends Message> implements KvStrea
         synchronized (this) {
             wanted++;
         }
-        askOn();
+        fetchNext();
     }
 
-    private void askOn() {
+    private void fetchNext() {
         Q next;
         synchronized (this) {
-            if (over || asking || wanted == 0) {
+            if (finished || fetching || wanted == 0) {
                 return;
             }
-            asking = true;
+            fetching = true;
             wanted--;
             next = request;
         }
-        connection.call(method, next, PAGE_NANOS_MAX).whenComplete(this::take);
+        connection.call(method, next, PAGE_TIMEOUT_NANOS).whenComplete(this::onPage);
     }
 
-    private void take(@Nullable A reply, @Nullable Throwable failure) {
-        if (isOver()) {
+    private void onPage(@Nullable A reply, @Nullable Throwable failure) {
+        if (isFinished()) {
             return;
         }
         if (failure != null || reply == null) {
@@ -73,26 +73,26 @@ final class PagedStream<Q extends Message, A extends Message> implements KvStrea
         sink.send(reply);
         Optional<Q> next;
         synchronized (this) {
-            next = over ? Optional.empty() : method.next(request, reply);
+            next = finished ? Optional.empty() : method.next(request, reply);
             if (next.isPresent()) {
                 request = next.get();
-                asking = false;
+                fetching = false;
             }
         }
         if (next.isPresent()) {
-            askOn();
-        } else if (!isOver()) {
+            fetchNext();
+        } else if (!isFinished()) {
             cancel();
             sink.end();
         }
     }
 
-    private synchronized boolean isOver() {
-        return over;
+    private synchronized boolean isFinished() {
+        return finished;
     }
 
     @Override
     public synchronized void cancel() {
-        over = true;
+        finished = true;
     }
 }

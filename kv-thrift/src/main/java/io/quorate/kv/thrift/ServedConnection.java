@@ -35,9 +35,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One connection of a client. Its calls run concurrently, and each is answered when it is done. No
- * further call is read while the limit of calls is reached, or the client does not read its
- * answers.
+ * The node's side of one client connection. Its calls run concurrently, and are answered in order
+ * of completion. It stops reading while the call limit is reached, or while the client does not
+ * read its replies.
  */
 final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
 
@@ -46,8 +46,8 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
     private final Channel channel;
     private final KvAdmission admission;
     private final FrontEndLimits limits;
-    private final Set<Served<?>> underWay = ConcurrentHashMap.newKeySet();
-    private final ReplyQueue<Served<?>> answers;
+    private final Set<ServedCall<?>> inFlight = ConcurrentHashMap.newKeySet();
+    private final ReplyQueue<ServedCall<?>> answers;
     private final SharedTimer timer;
     private volatile boolean closing;
 
@@ -59,13 +59,13 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
         this.admission = admission;
         this.limits = limits;
         this.answers = new ReplyQueue<>(channel.eventLoop(), this::sendAnswers);
-        this.timer = new SharedTimer(channel.eventLoop(), this::endLate);
+        this.timer = new SharedTimer(channel.eventLoop(), this::expireCalls);
     }
 
-    /** Begins to refuse calls, and returns whether others are still running. */
-    boolean isBusyWhenClosing() {
+    /** Starts refusing new calls, and returns whether any are still in flight. */
+    boolean startClosing() {
         closing = true;
-        return !underWay.isEmpty();
+        return !inFlight.isEmpty();
     }
 
     @Override
@@ -86,7 +86,7 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
                 Frame.write(
                         frame.encoding(),
                         new TMessage(call.name, TMessageType.REPLY, call.seqid),
-                        out -> ThriftCalls.writeFailure(out, detail)));
+                        out -> CallCodec.writeFailure(out, detail)));
     }
 
     @Override
@@ -95,9 +95,9 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
         TMessage message = frame.message();
         if (message.type != TMessageType.CALL) {
             throw new TApplicationException(
-                    TApplicationException.INVALID_MESSAGE_TYPE, "only calls are taken");
+                    TApplicationException.INVALID_MESSAGE_TYPE, "only calls are accepted");
         }
-        Optional<KvMethod<?, ?>> method = ThriftCalls.method(message.name);
+        Optional<KvMethod<?, ?>> method = CallCodec.method(message.name);
         if (method.isPresent()) {
             serve(frame, method.get());
         } else {
@@ -106,7 +106,7 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
                     new TApplicationException(
                             TApplicationException.UNKNOWN_METHOD, "there is no such function"));
         }
-        readOn();
+        updateAutoRead();
     }
 
     private void refuse(Frame frame, TApplicationException problem) throws TException {
@@ -120,9 +120,9 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
 
     private <Q extends Message, A extends Message> void serve(Frame frame, KvMethod<Q, A> method)
             throws TException {
-        ThriftCalls.Asked<Q> asked;
+        CallCodec.Arguments<Q> arguments;
         try {
-            asked = ThriftCalls.readArguments(frame.body(), method);
+            arguments = CallCodec.readArguments(frame.body(), method);
         } catch (TException e) {
             refuse(
                     frame,
@@ -131,28 +131,28 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
                             "the arguments cannot be read: " + e.getMessage()));
             return;
         }
-        Served<A> call = new Served<>(frame, method, asked.timeoutMillis());
+        ServedCall<A> call = new ServedCall<>(frame, method, arguments.timeoutMillis());
         if (closing) {
             call.fail(KvFailure.answer(KvErrorCode.UNAVAILABLE, "the node ends", false));
             return;
         }
-        underWay.add(call);
-        if (asked.timeoutMillis() > 0) {
+        inFlight.add(call);
+        if (arguments.timeoutMillis() > 0) {
             timer.by(call.deadlineNanos);
         }
-        KvCaller caller = caller(asked.token());
+        KvCaller caller = caller(arguments.token());
         KvService service =
                 admission.servedTo(
-                        asked.timeoutMillis() > 0
-                                ? caller.waiting(Duration.ofMillis(asked.timeoutMillis()))
+                        arguments.timeoutMillis() > 0
+                                ? caller.waiting(Duration.ofMillis(arguments.timeoutMillis()))
                                 : caller,
                         method);
         if (method.isStream()) {
             PageSink<A> page = new PageSink<>(call::succeed, call::fail, method.reply());
             call.sink = page;
-            page.follow(service.open(method, asked.request(), page));
+            page.attach(service.open(method, arguments.request(), page));
         } else {
-            service.call(method, asked.request())
+            service.call(method, arguments.request())
                     .whenComplete(
                             (reply, failure) -> {
                                 if (failure == null) {
@@ -164,10 +164,10 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
         }
     }
 
-    /** Ends the calls whose clients wait no longer. */
-    private void endLate() {
+    /** Fails the calls whose timeout has passed. */
+    private void expireCalls() {
         long now = System.nanoTime();
-        for (Served<?> call : underWay) {
+        for (ServedCall<?> call : inFlight) {
             if (call.timeoutMillis == 0 || call.answered.get()) {
                 continue;
             }
@@ -198,48 +198,51 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
 
     private void sendAnswers() {
         FrameBatch batch = new FrameBatch(channel);
-        Queue<Served<?>> pending = answers.pending();
-        for (Served<?> call = pending.poll(); call != null; call = pending.poll()) {
+        Queue<ServedCall<?>> pending = answers.pending();
+        for (ServedCall<?> call = pending.poll(); call != null; call = pending.poll()) {
             TMemoryBuffer frame = call.frame;
             if (frame != null) {
                 batch.add(frame);
             }
-            // Not earlier: a front end that closes waits for running calls.
-            underWay.remove(call);
+            // Removed only once its reply is written, because a closing front end waits for the
+            // calls in this set.
+            inFlight.remove(call);
         }
         batch.flush();
         if (channel.bytesBeforeWritable() > limits.unreadBytesMax()) {
-            LOG.debug("leaves {}, which does not read", channel.remoteAddress());
+            LOG.debug(
+                    "closing the connection of {}, which does not read its replies",
+                    channel.remoteAddress());
             channel.close();
         }
-        readOn();
+        updateAutoRead();
     }
 
-    /** Reads as long as there is room for another call and its answer. */
-    private void readOn() {
-        boolean reads = hasRoom();
+    /** Turns reading on or off, according to the call limit and the channel's writability. */
+    private void updateAutoRead() {
+        boolean reads = canRead();
         if (channel.config().isAutoRead() != reads) {
             channel.config().setAutoRead(reads);
-            // A call that ended just before saw that reading was on, and did not resume it.
-            if (!reads && hasRoom()) {
+            // A call that completed just now saw that reading was still on, and did not resume it.
+            if (!reads && canRead()) {
                 channel.config().setAutoRead(true);
             }
         }
     }
 
-    private boolean hasRoom() {
-        return underWay.size() < limits.callsMax() && channel.isWritable();
+    private boolean canRead() {
+        return inFlight.size() < limits.callsMax() && channel.isWritable();
     }
 
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext context) {
-        readOn();
+        updateAutoRead();
         context.fireChannelWritabilityChanged();
     }
 
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
-        if (event instanceof IdleStateEvent && underWay.isEmpty()) {
+        if (event instanceof IdleStateEvent && inFlight.isEmpty()) {
             context.close();
         }
         context.fireUserEventTriggered(event);
@@ -247,18 +250,21 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        underWay.forEach(Served::leave);
+        inFlight.forEach(ServedCall::abandon);
         context.fireChannelInactive();
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable problem) {
-        LOG.debug("leaves {}: {}", context.channel().remoteAddress(), problem.toString());
+        LOG.debug(
+                "closing the connection of {}: {}",
+                context.channel().remoteAddress(),
+                problem.toString());
         context.close();
     }
 
-    /** One running call. It is answered once. */
-    private final class Served<A extends Message> {
+    /** One call in flight. It is answered exactly once. */
+    private final class ServedCall<A extends Message> {
 
         private final Frame.Encoding encoding;
         private final TMessage head;
@@ -270,7 +276,7 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
         private volatile @Nullable TMemoryBuffer frame;
         private volatile @Nullable PageSink<A> sink;
 
-        Served(Frame frame, KvMethod<?, A> method, long timeoutMillis) {
+        ServedCall(Frame frame, KvMethod<?, A> method, long timeoutMillis) {
             this.encoding = frame.encoding();
             this.head =
                     new TMessage(frame.message().name, TMessageType.REPLY, frame.message().seqid);
@@ -289,11 +295,11 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
         }
 
         void succeed(A reply) {
-            answer(out -> ThriftCalls.writeSuccess(out, reply));
+            answer(out -> CallCodec.writeSuccess(out, reply));
         }
 
         void fail(KvFailure failure) {
-            answer(out -> ThriftCalls.writeFailure(out, failure.detail()));
+            answer(out -> CallCodec.writeFailure(out, failure.detail()));
         }
 
         private void answer(Frame.Body body) {
@@ -311,19 +317,20 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
             }
             answers.add(this);
             if (isLarge && channel.eventLoop().inEventLoop()) {
-                // Before the next call is read: the client may not read its answers.
+                // Written before the next call is read, so that backpressure stops a client that
+                // does not read.
                 sendAnswers();
             }
         }
 
-        /** The client has gone. */
-        void leave() {
+        /** Abandons the call, because the client has disconnected. */
+        void abandon() {
             answered.set(true);
-            underWay.remove(this);
+            inFlight.remove(this);
             cancelPage();
         }
 
-        /** Stops reading a page whose caller no longer waits. */
+        /** Cancels the stream behind a paged call, if there is one. */
         private void cancelPage() {
             PageSink<A> page = sink;
             if (page != null) {

@@ -19,12 +19,12 @@ import org.apache.thrift.protocol.TStruct;
 import org.apache.thrift.protocol.TType;
 
 /**
- * Writes messages as Thrift's structs and reads them: the struct of a message has the same name and
- * fields, and each field the same name and number. {@code quorate_kv.thrift} says the same for
- * Thrift's compiler.
+ * Encodes Protobuf messages as Thrift structs, and decodes them. A struct has the name of its
+ * message, and each field has the same name and number. {@code quorate_kv.thrift} declares the same
+ * structs for Thrift's compiler.
  *
- * <p>A field that can be absent is written only if it is present, every other one always. Unknown
- * fields are skipped when they are read.
+ * <p>An optional field is written only if it is set; every other field is always written. Unknown
+ * fields are skipped when reading.
  */
 final class StructCodec {
 
@@ -107,9 +107,9 @@ final class StructCodec {
     }
 
     /**
-     * Reads a struct into {@code builder}, whose fields may then share the bytes that were read.
+     * Reads a struct into {@code builder}. Its {@code bytes} fields may alias the input.
      *
-     * @throws TException if it is no struct, or is nested too deep
+     * @throws TException if the struct is malformed or nested too deeply
      */
     static void read(TProtocol in, Message.Builder builder) throws TException {
         read(in, builder, DEPTH_MAX);
@@ -204,7 +204,10 @@ final class StructCodec {
         }
     }
 
-    /** Thrift itself would replace bytes that are not UTF-8, and so change a name. */
+    /**
+     * Rejects invalid UTF-8. Thrift's own reader would replace the bad bytes, and so silently
+     * change a name.
+     */
     private static String readText(TProtocol in, FieldDescriptor field) throws TException {
         ByteString bytes = UnsafeByteOperations.unsafeWrap(in.readBinary());
         if (!bytes.isValidUtf8()) {

@@ -44,7 +44,7 @@ final class ThriftCall<A extends Message> extends PendingCall<A> {
             if (response.message().type == TMessageType.EXCEPTION) {
                 setFailure(failure(TApplicationException.readFrom(response.body())));
             } else {
-                setReply(ThriftCalls.readResult(response.body(), method));
+                setReply(CallCodec.readResult(response.body(), method));
             }
         } catch (KvFailure failure) {
             setFailure(failure);

@@ -21,10 +21,13 @@ import javax.net.ssl.SSLEngine;
 import org.apache.thrift.TException;
 import org.jspecify.annotations.Nullable;
 
-/** A client's connection to one node: one link at a time, which all calls share. */
+/**
+ * A client's connection to one node. All calls share one {@link ThriftLink}, which is replaced when
+ * it closes.
+ */
 final class ThriftConnection implements KvConnection {
 
-    private static final long END_SECONDS_MAX = 5;
+    private static final long CLOSE_TIMEOUT_SECONDS = 5;
 
     private final HostPort node;
     private final @Nullable Supplier<SSLEngine> tls;
@@ -63,7 +66,7 @@ final class ThriftConnection implements KvConnection {
         if (closed) {
             return null;
         }
-        if (link == null || link.isOver()) {
+        if (link == null || link.isClosed()) {
             link = ThriftLink.to(node, tls, token, running);
         }
         return link;
@@ -77,7 +80,7 @@ final class ThriftConnection implements KvConnection {
         return stream;
     }
 
-    /** A link that has failed is over, and never tried again. */
+    /** Does nothing: there is no backoff to reset, since the next call replaces a failed link. */
     @Override
     public void reconnect() {}
 
@@ -107,9 +110,9 @@ final class ThriftConnection implements KvConnection {
             return;
         }
         try {
-            last.over().get(END_SECONDS_MAX, TimeUnit.SECONDS);
+            last.closeFuture().get(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException e) {
-            // Its threads end without being stopped.
+            // The threads stop by themselves.
             return;
         }
     }

@@ -45,7 +45,10 @@ final class ThriftFrontEnd implements KvFrontEnd {
     private static final long CLOSE_NANOS = FrontEndLimits.SHUTDOWN_GRACE.toNanos();
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
-    /** A request up to this size is refused alone; a larger one ends its connection. */
+    /**
+     * An oversized request up to this size is skipped and refused; a larger one closes its
+     * connection.
+     */
     private static final int SKIPPED_BYTES_MAX = 256 << 20;
 
     private final FrontEndContext context;
@@ -151,20 +154,19 @@ final class ThriftFrontEnd implements KvFrontEnd {
         end(CLOSE_NANOS);
     }
 
-    private void end(long patienceNanos) {
+    private void end(long graceNanos) {
         if (closed) {
             return;
         }
         closed = true;
         server.close().awaitUninterruptibly();
-        long began = System.nanoTime();
-        while (isBusy() && System.nanoTime() - began < patienceNanos) {
+        long startNanos = System.nanoTime();
+        while (isBusy() && System.nanoTime() - startNanos < graceNanos) {
             LockSupport.parkNanos(POLL_NANOS);
         }
         List<ChannelFuture> ends = new ArrayList<>();
         connections.keySet().forEach(channel -> ends.add(channel.close()));
-        // The threads close open connections when they end, even if something is still to be
-        // written.
+        // Waits first, because stopping the event loops drops the replies that are not written yet.
         ends.forEach(end -> end.awaitUninterruptibly(CLOSE_NANOS, TimeUnit.NANOSECONDS));
         threads.shutdownGracefully(0, 2, TimeUnit.SECONDS)
                 .awaitUninterruptibly(5, TimeUnit.SECONDS);
@@ -173,7 +175,7 @@ final class ThriftFrontEnd implements KvFrontEnd {
     private boolean isBusy() {
         boolean busy = false;
         for (ServedConnection connection : connections.values()) {
-            busy |= connection.isBusyWhenClosing();
+            busy |= connection.startClosing();
         }
         return busy;
     }

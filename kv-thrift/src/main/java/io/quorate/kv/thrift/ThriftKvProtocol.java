@@ -7,7 +7,10 @@ import io.quorate.kv.protocol.KvFrontEnd;
 import io.quorate.kv.protocol.KvProtocol;
 import io.quorate.kv.protocol.KvSecurity;
 
-/** Calls as the service {@code KvService} of {@code quorate_kv.thrift}, framed. */
+/**
+ * The client protocol {@code thrift}: the service {@code KvService} of {@code quorate_kv.thrift},
+ * over framed transport.
+ */
 public final class ThriftKvProtocol implements KvProtocol {
 
     private final ClientThreads threads = new ClientThreads();

@@ -41,19 +41,22 @@ import org.apache.thrift.transport.TMemoryBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One TCP connection to a node, from the attempt to connect until its end. Calls are sent as they
- * arrive, and each has a number that its answer repeats.
+ * One TCP connection to a node, from the connection attempt until it closes. Calls are pipelined,
+ * and replies are matched to them by sequence id.
  *
- * <p>If calls are running and no bytes arrive, the node is asked for a sign of life; without one,
- * the link is closed. An unused link ends before the node would close it.
+ * <p>If calls are in flight and nothing arrives, the link pings the node, and closes if the ping is
+ * not answered either. An idle link closes before the node's idle timeout.
  *
- * <p>Only the thread of the loop touches fields that are not final.
+ * <p>Only the event loop changes the mutable fields.
  */
 final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
 
     private static final int REPLY_BYTES_MAX = 64 << 20;
 
-    /** Short, since a node may name a leader at an address that leads nowhere from here. */
+    /**
+     * The connect timeout. It is short because a node may name a leader whose address is
+     * unreachable from here.
+     */
     private static final int CONNECT_MILLIS_MAX = 3_000;
 
     private static final long QUIET_SECONDS_MAX = 10;
@@ -66,12 +69,12 @@ final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
     private final EventLoop loop;
     private final Callbacks callbacks;
     private final PendingCalls<ThriftCall<?>> calls;
-    private final AtomicInteger numbers = new AtomicInteger();
+    private final AtomicInteger sequenceIds = new AtomicInteger();
 
-    private final CompletableFuture<Void> over = new CompletableFuture<>();
+    private final CompletableFuture<Void> closeFuture = new CompletableFuture<>();
     private @Nullable Channel channel;
-    private boolean begun;
-    private boolean askedForLife;
+    private boolean ready;
+    private boolean pingSent;
 
     /** Why calls are no longer sent. Callers read it once the event loop has stopped. */
     private volatile String closeReason = "the client is closed";
@@ -89,7 +92,7 @@ final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
         this.calls = new PendingCalls<>(loop, callbacks, this::send, this::failUnsent);
     }
 
-    /** Begins to connect. */
+    /** Creates a link, and starts to connect. */
     static ThriftLink to(
             HostPort node,
             @Nullable Supplier<SSLEngine> tls,
@@ -101,27 +104,27 @@ final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
         return link;
     }
 
-    /** Completes when the link has ended. */
-    CompletableFuture<Void> over() {
-        return over;
+    /** Completes when the link has closed. */
+    CompletableFuture<Void> closeFuture() {
+        return closeFuture;
     }
 
-    boolean isOver() {
-        return over.isDone();
+    boolean isClosed() {
+        return closeFuture.isDone();
     }
 
     private void resolve() {
         try {
             InetAddress[] found = InetAddress.getAllByName(node.host());
-            inLoop(() -> connect(found, 0));
+            execute(() -> connect(found, 0));
         } catch (UnknownHostException e) {
-            inLoop(() -> end("the host '" + node.host() + "' is not known"));
+            execute(() -> closeWith("the host '" + node.host() + "' is not known"));
         }
     }
 
-    /** Connects to one address after the other, until one answers. */
+    /** Tries the addresses in order, until one accepts the connection. */
     private void connect(InetAddress[] addresses, int next) {
-        if (isOver()) {
+        if (isClosed()) {
             return;
         }
         ChannelFuture attempt =
@@ -134,32 +137,32 @@ final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
                         .handler(
                                 new ChannelInitializer<SocketChannel>() {
                                     @Override
-                                    protected void initChannel(SocketChannel made) {
-                                        prepare(made);
+                                    protected void initChannel(SocketChannel socket) {
+                                        prepare(socket);
                                     }
                                 })
                         .connect(new InetSocketAddress(addresses[next], node.port()));
         channel = attempt.channel();
         attempt.addListener(
-                // Without a socket the attempt fails outside the loop.
-                done -> inLoop(() -> tried(attempt, addresses, next)));
+                // If no socket can be created, the listener runs outside the event loop.
+                done -> execute(() -> onConnectResult(attempt, addresses, next)));
     }
 
-    private void tried(ChannelFuture attempt, InetAddress[] addresses, int last) {
+    private void onConnectResult(ChannelFuture attempt, InetAddress[] addresses, int last) {
         if (attempt.isSuccess()) {
             secure();
         } else if (last + 1 < addresses.length) {
             connect(addresses, last + 1);
         } else {
-            end(String.valueOf(attempt.cause().getMessage()));
+            closeWith(String.valueOf(attempt.cause().getMessage()));
         }
     }
 
-    private void prepare(SocketChannel made) {
+    private void prepare(SocketChannel socket) {
         if (tls != null) {
-            made.pipeline().addLast(new SslHandler(tls.get()));
+            socket.pipeline().addLast(new SslHandler(tls.get()));
         }
-        made.pipeline()
+        socket.pipeline()
                 .addLast(
                         new FrameDecoder(
                                 REPLY_BYTES_MAX,
@@ -171,7 +174,7 @@ final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
                                 QUIET_SECONDS_MAX, 0, IDLE_SECONDS_MAX, TimeUnit.SECONDS));
     }
 
-    /** Makes the TLS handshake, if TLS is on, before anything is sent. */
+    /** Waits for the TLS handshake, if TLS is on, before any call is sent. */
     private void secure() {
         SslHandler handler = channel == null ? null : channel.pipeline().get(SslHandler.class);
         if (handler == null) {
@@ -184,20 +187,20 @@ final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
                             if (done.isSuccess()) {
                                 begin();
                             } else {
-                                end("no TLS handshake: " + done.cause().getMessage());
+                                closeWith("no TLS handshake: " + done.cause().getMessage());
                             }
                         });
     }
 
     private void begin() {
-        Channel made = channel;
-        if (isOver() || made == null) {
+        Channel socket = channel;
+        if (isClosed() || socket == null) {
             return;
         }
-        made.pipeline().addLast(this);
-        begun = true;
-        if (!made.isActive()) {
-            end("it ended the connection");
+        socket.pipeline().addLast(this);
+        ready = true;
+        if (!socket.isActive()) {
+            closeWith("it closed the connection");
             return;
         }
         send();
@@ -206,40 +209,40 @@ final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
     /** Makes a call; the result is that of {@link ThriftConnection#call}. */
     <Q extends Message, A extends Message> CompletableFuture<A> call(
             KvMethod<Q, A> method, Q request, long timeoutNanos) throws TException {
-        int number = numbers.incrementAndGet();
-        // Rounded up, so that the node does not give up before its client.
+        int sequenceId = sequenceIds.incrementAndGet();
+        // Rounded up, so that the node does not time out before the client does.
         long millis = TimeUnit.NANOSECONDS.toMillis(timeoutNanos) + 1;
         TMemoryBuffer frame =
                 Frame.write(
                         Frame.Encoding.COMPACT,
-                        new TMessage(ThriftCalls.function(method), TMessageType.CALL, number),
-                        out -> ThriftCalls.writeArguments(out, request, millis, token));
-        ThriftCall<A> call = new ThriftCall<>(number, method, frame, timeoutNanos);
+                        new TMessage(CallCodec.function(method), TMessageType.CALL, sequenceId),
+                        out -> CallCodec.writeArguments(out, request, millis, token));
+        ThriftCall<A> call = new ThriftCall<>(sequenceId, method, frame, timeoutNanos);
         calls.submit(call);
         return call.future();
     }
 
-    private void inLoop(Runnable task) {
+    private void execute(Runnable task) {
         try {
             loop.execute(task);
         } catch (RejectedExecutionException e) {
             // The client is closed, and all its links with it.
-            over.complete(null);
+            closeFuture.complete(null);
             task.run();
         }
     }
 
     /**
-     * Sends as long as the network accepts more: a call that has not left can be abandoned without
-     * any effect.
+     * Sends calls while the channel is writable. The others stay unsent, so they can time out
+     * without an unknown outcome.
      */
     private void send() {
-        Channel made = channel;
-        if (made == null || !begun) {
+        Channel socket = channel;
+        if (socket == null || !ready) {
             return;
         }
-        FrameBatch batch = new FrameBatch(made);
-        while (made.isWritable() && !calls.unsent().isEmpty()) {
+        FrameBatch batch = new FrameBatch(socket);
+        while (socket.isWritable() && !calls.unsent().isEmpty()) {
             ThriftCall<?> call = calls.unsent().remove();
             calls.markSent(call);
             batch.add(call.request());
@@ -259,10 +262,10 @@ final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, byte[] bytes) throws TException {
-        askedForLife = false;
+        pingSent = false;
         Frame frame = Frame.read(bytes);
         ThriftCall<?> call = calls.findSent(frame.message().seqid);
-        // An abandoned call may still be answered.
+        // The reply may be for a call that has timed out.
         if (call != null) {
             try {
                 call.readResponse(frame);
@@ -284,37 +287,37 @@ final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
         }
         if (calls.isEmpty()) {
             if (idle.state() == IdleState.ALL_IDLE) {
-                end("nobody used it");
+                closeWith("the connection was idle");
             }
-        } else if (askedForLife) {
-            end("it says nothing");
+        } else if (pingSent) {
+            closeWith("it did not answer a ping");
         } else {
-            askedForLife = true;
-            CompletableFuture<?> sign =
+            pingSent = true;
+            CompletableFuture<?> ping =
                     call(
                             KvMethod.PING,
                             PingRequest.getDefaultInstance(),
                             TimeUnit.SECONDS.toNanos(2 * QUIET_SECONDS_MAX));
-            sign.exceptionally(failure -> null);
+            ping.exceptionally(failure -> null);
         }
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        end("it ended the connection");
+        closeWith("it closed the connection");
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable problem) {
-        end(String.valueOf(problem.getMessage()));
+        closeWith(String.valueOf(problem.getMessage()));
     }
 
     void close() {
-        inLoop(() -> end("the client is closed"));
+        execute(() -> closeWith("the client is closed"));
     }
 
-    private void end(String why) {
-        if (!over.complete(null)) {
+    private void closeWith(String why) {
+        if (!closeFuture.complete(null)) {
             return;
         }
         if (channel != null && channel.isRegistered()) {

@@ -49,7 +49,7 @@ class FrameDecoderTest {
     }
 
     @Test
-    void piecesAreCountedAsLongAsTheirFrameIsNotComplete() {
+    void chunksAreCountedUntilTheirFrameIsComplete() {
         ByteBuf frame = frame(10);
         for (int i = 1; i < 14; i++) {
             channel.writeInbound(frame.readBytes(1));

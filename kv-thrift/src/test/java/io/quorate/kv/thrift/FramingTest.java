@@ -43,7 +43,7 @@ class FramingTest {
                     Frame.write(
                             encoding,
                             new TMessage("ping", TMessageType.CALL, size),
-                            out -> ThriftCalls.writeArguments(out, ping(size), size, token)));
+                            out -> CallCodec.writeArguments(out, ping(size), size, token)));
         }
         batch.flush();
 
@@ -62,8 +62,8 @@ class FramingTest {
         for (int size : sizes) {
             Frame frame = Frame.read(receiver.readInbound());
             assertThat(frame.message().seqid).isEqualTo(size);
-            assertThat(ThriftCalls.readArguments(frame.body(), KvMethod.PING))
-                    .isEqualTo(new ThriftCalls.Asked<>(ping(size), size, token));
+            assertThat(CallCodec.readArguments(frame.body(), KvMethod.PING))
+                    .isEqualTo(new CallCodec.Arguments<>(ping(size), size, token));
         }
         assertThat(receiver.finish()).as("further frames").isFalse();
         assertThat(buffered).hasValue(0);

@@ -150,7 +150,7 @@ class PagedStreamTest {
     }
 
     @Test
-    void nothingIsHeardAndAskedForAfterItWasCancelled() {
+    void nothingIsDeliveredOrRequestedAfterCancellation() {
         PagedStream<RangeRequest, RangeReply> stream = open(2, sink);
         stream.cancel();
         connection.answer(true, "a");
@@ -161,7 +161,7 @@ class PagedStreamTest {
     }
 
     @Test
-    void sinkThatCancelsHearsNothingMore() {
+    void sinkThatCancelsReceivesNothingMore() {
         List<KvStream> opened = new ArrayList<>();
         Sink cancels =
                 new Sink() {

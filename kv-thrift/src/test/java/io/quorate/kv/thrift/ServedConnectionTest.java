@@ -80,7 +80,7 @@ class ServedConnectionTest {
                         Frame.Encoding.COMPACT,
                         new TMessage("ping", TMessageType.CALL, 1),
                         out ->
-                                ThriftCalls.writeArguments(
+                                CallCodec.writeArguments(
                                         out, KvMethod.PING.request(), 0, Optional.empty()));
         channel.writeInbound(Arrays.copyOf(call.getArray(), call.length()));
         channel.runPendingTasks();

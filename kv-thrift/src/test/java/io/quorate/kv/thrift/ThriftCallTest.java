@@ -249,7 +249,7 @@ class ThriftCallTest {
                                                 Frame.Encoding.BINARY,
                                                 new TMessage("get", TMessageType.CALL, 1),
                                                 out ->
-                                                        ThriftCalls.writeArguments(
+                                                        CallCodec.writeArguments(
                                                                 out,
                                                                 KvMethod.GET.request(),
                                                                 0,
@@ -278,7 +278,7 @@ class ThriftCallTest {
         out.writeFieldBegin(new TField("auth_token", TType.STRING, (short) 3));
         out.writeString("");
         out.writeFieldStop();
-        assertThat(ThriftCalls.readArguments(out, KvMethod.GET).token()).isEmpty();
+        assertThat(CallCodec.readArguments(out, KvMethod.GET).token()).isEmpty();
     }
 
     @Test
@@ -364,7 +364,7 @@ class ThriftCallTest {
     }
 
     @Test
-    void watchWaitsForChangesAndThenForASignOfLife() throws Exception {
+    void watchWaitsForChangesOrAHeartbeat() throws Exception {
         KvConnection client = client();
         CompletableFuture<WatchReply> quiet = call(client, KvMethod.WATCH);
         Opened first = service.streams.take();

@@ -116,7 +116,7 @@ class ThriftFileTest {
         TreeSet<String> served = new TreeSet<>();
         for (KvMethod<?, ?> method : KvMethod.all()) {
             served.add(
-                    ThriftCalls.function(method)
+                    CallCodec.function(method)
                             + " "
                             + method.request().getDescriptorForType().getName()
                             + " "

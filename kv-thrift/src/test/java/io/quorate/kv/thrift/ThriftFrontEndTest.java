@@ -154,7 +154,7 @@ class ThriftFrontEndTest {
                 Frame.write(
                         encoding,
                         new TMessage(function, TMessageType.CALL, 5),
-                        out -> ThriftCalls.writeArguments(out, request, 0, Optional.empty())));
+                        out -> CallCodec.writeArguments(out, request, 0, Optional.empty())));
     }
 
     static Frame answer(Socket socket) throws IOException, TException {
@@ -184,7 +184,7 @@ class ThriftFrontEndTest {
         Frame answer = answer(socket);
         assertThat(answer.encoding()).isEqualTo(encoding);
         assertThat(answer.message()).isEqualTo(new TMessage("ping", TMessageType.REPLY, 5));
-        assertThat(ThriftCalls.readResult(answer.body(), KvMethod.PING).getPayload())
+        assertThat(CallCodec.readResult(answer.body(), KvMethod.PING).getPayload())
                 .isEqualTo(request.getPayload());
     }
 
@@ -243,7 +243,7 @@ class ThriftFrontEndTest {
                         Frame.Encoding.BINARY,
                         new TMessage("write", type, 5),
                         out ->
-                                ThriftCalls.writeArguments(
+                                CallCodec.writeArguments(
                                         out,
                                         WriteRequest.getDefaultInstance(),
                                         timeoutMillis,
@@ -270,7 +270,7 @@ class ThriftFrontEndTest {
                 .write(call(Frame.Encoding.BINARY, "ping", PingRequest.getDefaultInstance()));
         assertThat(answer(socket).message().name).isEqualTo("ping");
         service.writes.remove().complete(WriteReply.newBuilder().setVersion(9).build());
-        assertThat(ThriftCalls.readResult(answer(socket).body(), KvMethod.WRITE).getVersion())
+        assertThat(CallCodec.readResult(answer(socket).body(), KvMethod.WRITE).getVersion())
                 .isEqualTo(9);
     }
 
@@ -361,12 +361,12 @@ class ThriftFrontEndTest {
         await(() -> service.writes.size() == 1);
         assertThat(isEnded(socket(frontEnd))).isTrue();
         service.writes.remove().complete(WriteReply.newBuilder().setVersion(3).build());
-        assertThat(ThriftCalls.readResult(answer(waits).body(), KvMethod.WRITE).getVersion())
+        assertThat(CallCodec.readResult(answer(waits).body(), KvMethod.WRITE).getVersion())
                 .isEqualTo(3);
     }
 
     @Test
-    void aThousandIdleConnectionsLeaveRoomAndNoMoreThanAllowedAreTaken() throws Exception {
+    void servesBesideAThousandIdleConnectionsUpToItsLimit() throws Exception {
         ThriftFrontEnd frontEnd = frontEnd(limits(1_001, 100, 1 << 20, 1 << 20, 60_000, 60_000));
         int threads = Thread.activeCount();
         for (int i = 0; i < 1_000; i++) {
@@ -430,7 +430,7 @@ class ThriftFrontEndTest {
     void callEndsWhenItsCallerNoLongerWaitsAndIsAnsweredOnce(String function) throws Exception {
         service.holdsGets = true;
         Socket socket = socket(frontEnd(FrontEndLimits.DEFAULT));
-        KvMethod<?, ?> method = ThriftCalls.method(function).orElseThrow();
+        KvMethod<?, ?> method = CallCodec.method(function).orElseThrow();
         socket.getOutputStream()
                 .write(
                         framed(
@@ -438,13 +438,13 @@ class ThriftFrontEndTest {
                                         Frame.Encoding.COMPACT,
                                         new TMessage(function, TMessageType.CALL, 1),
                                         out ->
-                                                ThriftCalls.writeArguments(
+                                                CallCodec.writeArguments(
                                                         out,
                                                         method.request(),
                                                         20,
                                                         Optional.empty()))));
         Frame answer = answer(socket);
-        assertThat(failure(() -> ThriftCalls.readResult(answer.body(), method)).detail())
+        assertThat(failure(() -> CallCodec.readResult(answer.body(), method)).detail())
                 .satisfies(
                         detail -> {
                             assertThat(detail.getCode()).isEqualTo("TIMEOUT");

@@ -88,14 +88,14 @@ class ThriftLinkTest {
     }
 
     @Test
-    void nodeThatSaysNothingIsNotWaitedForBeyondTheTimeout() throws Exception {
+    void silentNodeIsNotWaitedForBeyondTheTimeout() throws Exception {
         ErrorDetail detail = failure(call(KvMethod.WRITE, TimeUnit.MILLISECONDS.toNanos(300)));
         assertThat(detail.getCode()).isEqualTo("DEADLINE_EXCEEDED");
     }
 
     /** It must not take effect later, when nobody waits for it any more. */
     @Test
-    void writeThatWasGivenUpBeforeItLeftIsNeverSent() throws Exception {
+    void writeThatTimesOutUnsentIsNeverSent() throws Exception {
         boolean hasLeft = true;
         // Now and then the connection is made before even a nanosecond is over.
         for (int i = 0; i < 100 && hasLeft; i++) {
@@ -169,7 +169,7 @@ class ThriftLinkTest {
                     socket,
                     read(socket),
                     TMessageType.REPLY,
-                    out -> ThriftCalls.writeSuccess(out, KvMethod.PING.reply()));
+                    out -> CallCodec.writeSuccess(out, KvMethod.PING.reply()));
             assertThat(next.get(30, TimeUnit.SECONDS)).isEqualTo(KvMethod.PING.reply());
         }
     }
@@ -194,7 +194,7 @@ class ThriftLinkTest {
     }
 
     @Test
-    void exceptionThatIsNotAboutTheFunctionSaysNothingOfTheOutcome() throws Exception {
+    void applicationExceptionLeavesTheOutcomeUnknown() throws Exception {
         CompletableFuture<?> write = call(KvMethod.WRITE, LONG_NANOS);
         try (Socket socket = node.accept()) {
             answer(

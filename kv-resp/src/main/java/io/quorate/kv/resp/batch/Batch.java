@@ -11,10 +11,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** The jobs of one call of the program, and the pipelines that they come from. */
+/** The jobs that are sent together in one program call, and the pipelines that they come from. */
 final class Batch {
 
-    /** A pipeline, whose jobs end before an index of the batch. */
+    /** One pipeline's contribution: its jobs end before index {@code end} of the batch. */
     private record Share(Pipeline pipeline, int end) {}
 
     private final Access access;
@@ -23,7 +23,10 @@ final class Batch {
     private long bytesLeft;
     private int sizeMax = Integer.MAX_VALUE;
 
-    /** Takes short reads, and jobs of one further access. The first job may have any size. */
+    /**
+     * Creates a batch that accepts short reads and jobs of the given access. Its first job may
+     * exceed the size limit.
+     */
     Batch(Access access, int bytesMax) {
         this.access = access;
         this.bytesLeft = bytesMax;
@@ -68,7 +71,8 @@ final class Batch {
     }
 
     /**
-     * The program may have stopped early. The pipelines that it did not reach come first next time.
+     * Distributes the results. If the program stopped early, the pipelines that it did not reach go
+     * first in the next batch.
      */
     void complete(List<UnitResult> results) {
         for (int i = 0; i < results.size(); i++) {
@@ -85,7 +89,9 @@ final class Batch {
         resume();
     }
 
-    /** Has the jobs sent again in smaller batches, until the one that breaks a limit is alone. */
+    /**
+     * Retries the jobs in batches of half the size, until the job that exceeds a limit is alone.
+     */
     void split() {
         jobs.forEach(job -> job.limitBatchSize(jobs.size() / 2));
         resume();

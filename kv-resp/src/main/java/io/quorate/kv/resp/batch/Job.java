@@ -9,7 +9,7 @@ import io.quorate.kv.resp.wire.RespError;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** One request of a client, until its reply is sent. */
+/** One client request, from its decoding until its reply is sent. */
 public final class Job {
 
     private static final byte[] NO_UNIT = {};
@@ -28,12 +28,12 @@ public final class Job {
         this.onResult = onResult;
     }
 
-    /** A request that needs the program, and makes its reply from the result. */
+    /** A request that the program executes; {@code onResult} builds its reply. */
     public static Job of(Access access, Unit unit, Function<UnitResult, Bytes> onResult) {
         return new Job(access, unit.encode(), onResult);
     }
 
-    /** A request whose reply is known. */
+    /** A request whose reply is already known. */
     public static Job answered(Bytes reply) {
         Job job = new Job(Access.READ, NO_UNIT, result -> reply);
         job.reply = reply;
@@ -41,15 +41,15 @@ public final class Job {
     }
 
     /**
-     * Makes later requests of the connection wait unread, because the reply changes how they are
-     * understood, or depends on what they change.
+     * Holds back the connection's later requests until this one is answered, because its result
+     * changes how they are interpreted, or its reply depends on state that they change.
      */
     public Job asBarrier() {
         barrier = true;
         return this;
     }
 
-    /** Replaces the error reply for the case that the unit has not run. */
+    /** Sets the reply to use instead of the error, if the unit could not be run. */
     public Job ifRefused(Function<RespError, Bytes> answer) {
         onRefusal = answer;
         return this;
@@ -79,7 +79,7 @@ public final class Job {
         return reply;
     }
 
-    /** Its share of the memory of a pipeline, which does not change. */
+    /** The bytes that this job counts against its pipeline's limit. The value never changes. */
     int bytes() {
         return unit.length == 0 && reply != null ? reply.size() : unit.length;
     }

@@ -8,34 +8,37 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The jobs of one connection.
+ * The unanswered jobs of one connection, in request order.
  *
- * <p>Invariant: it is in at most one lane and one batch at a time, and a batch takes its oldest
- * open jobs. So they take effect in the order in which they were sent.
+ * <p>Invariant: a pipeline is in at most one batcher's queue or one batch at a time, and a batch
+ * takes its oldest unanswered jobs. So its jobs take effect in the order in which they were sent.
  */
 public final class Pipeline {
 
     private static final int JOBS_MAX = 1_024;
     private static final int BYTES_MAX = 1 << 20;
 
-    /** The connection. */
+    /** The connection that owns a pipeline. */
     public interface Owner {
-        /** A batch has ended: there may be replies to send, and jobs to schedule. */
+        /** A batch has completed: there may be replies to send, and jobs to schedule. */
         void advance();
 
-        /** The outcome of a write is unknown, so no reply would be true. */
+        /**
+         * Closes the connection, because the outcome of a write is unknown and RESP has no reply
+         * for that.
+         */
         void abandon();
     }
 
-    private final Lanes lanes;
+    private final Batchers batchers;
     private final Owner owner;
     private final Deque<Job> jobs = new ArrayDeque<>();
     private long bytes;
     private boolean scheduled;
     private boolean heavy;
 
-    public Pipeline(Lanes lanes, Owner owner) {
-        this.lanes = lanes;
+    public Pipeline(Batchers batchers, Owner owner) {
+        this.batchers = batchers;
         this.owner = owner;
     }
 
@@ -47,7 +50,7 @@ public final class Pipeline {
         return bytes;
     }
 
-    public boolean hasRoom() {
+    public boolean hasCapacity() {
         return jobs.isEmpty()
                 || (jobs.size() < JOBS_MAX && bytes < BYTES_MAX && !jobs.getLast().isBarrier());
     }
@@ -58,7 +61,7 @@ public final class Pipeline {
         bytes += job.bytes();
     }
 
-    /** Removes the oldest job if it has its reply; null otherwise. */
+    /** Removes the oldest job and returns its reply; returns null if that reply is not ready. */
     public @Nullable Bytes nextReply() {
         Bytes reply = jobs.isEmpty() ? null : jobs.getFirst().reply();
         if (reply != null) {
@@ -73,15 +76,20 @@ public final class Pipeline {
         bytes = 0;
     }
 
-    /** Asks for a place in a batch. Called after {@link #nextReply} has returned null. */
+    /**
+     * Queues this pipeline for the next batch. Call it after {@link #nextReply} has returned null.
+     */
     public void schedule() {
         if (!scheduled && !jobs.isEmpty()) {
             scheduled = true;
-            lanes.enter(this, nextAccess());
+            batchers.enter(this, nextAccess());
         }
     }
 
-    /** Reads before a write join its batch, which saves a round trip. */
+    /**
+     * Chooses the batcher. Reads that precede a write join the write's batch, which saves a round
+     * trip.
+     */
     private Access nextAccess() {
         for (Job job : jobs) {
             if (job.access() != Access.READ) {
@@ -103,7 +111,8 @@ public final class Pipeline {
     }
 
     /**
-     * Its jobs have ended a batch early. Until it is empty, its leading reads stay out of the log.
+     * Records that this pipeline's jobs used up a batch's budget. Until the pipeline is empty, its
+     * leading reads do not join write batches, and so stay out of the log.
      */
     void markHeavy() {
         heavy = true;

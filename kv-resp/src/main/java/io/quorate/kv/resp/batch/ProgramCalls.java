@@ -18,12 +18,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Calls the program, and completes on the event loop. Writes come one at a time and belong to a
- * session, so each takes effect once however often it is sent.
+ * Calls the RESP program, and completes the results on the event loop. Writes are made one at a
+ * time within a session, so each takes effect once, however often it is retried.
  */
 final class ProgramCalls {
 
-    private static final Duration LEASE = Duration.ofMinutes(10);
+    private static final Duration SESSION_TIMEOUT = Duration.ofMinutes(10);
     private static final long NO_SESSION = 0;
 
     private final KvService service;
@@ -38,29 +38,29 @@ final class ProgramCalls {
     }
 
     CompletionStage<ByteString> query(ProgramCall call) {
-        return Retry.harmless(loop, () -> ask(call));
+        return HedgedCall.readOnly(loop, () -> sendQuery(call));
     }
 
     CompletionStage<ByteString> search(ProgramCall call) {
-        return Retry.slow(loop, () -> ask(call));
+        return HedgedCall.slow(loop, () -> sendQuery(call));
     }
 
-    private CompletionStage<ByteString> ask(ProgramCall call) {
+    private CompletionStage<ByteString> sendQuery(ProgramCall call) {
         return service.call(KvMethod.QUERY, QueryRequest.newBuilder().setProgramCall(call).build())
                 .thenApply(QueryReply::getReply);
     }
 
     CompletionStage<ByteString> write(ProgramCall call) {
         if (session == NO_SESSION
-                || loop.ticker().nanoTime() - renewedNanos > LEASE.toNanos() / 2) {
+                || loop.ticker().nanoTime() - renewedNanos > SESSION_TIMEOUT.toNanos() / 2) {
             return inNewSession(call);
         }
         return inSession(call)
                 .exceptionallyCompose(
                         failure -> {
                             ErrorDetail why = KvFailure.of(failure).detail();
-                            // An attempt in doubt may have run before the session ended, and a new
-                            // session would not know.
+                            // An attempt with an unknown outcome may have run before the session
+                            // expired, and a new session could not deduplicate it.
                             return why.getCode().equals(KvErrorCode.SESSION_EXPIRED)
                                             && !why.getOutcomeUnknown()
                                     ? inNewSession(call)
@@ -71,9 +71,10 @@ final class ProgramCalls {
     private CompletionStage<ByteString> inNewSession(ProgramCall call) {
         WriteRequest request =
                 WriteRequest.newBuilder()
-                        .setOpenSession(OpenSession.newBuilder().setLeaseMillis(LEASE.toMillis()))
+                        .setOpenSession(
+                                OpenSession.newBuilder().setLeaseMillis(SESSION_TIMEOUT.toMillis()))
                         .build();
-        return Retry.harmless(loop, () -> service.call(KvMethod.WRITE, request))
+        return HedgedCall.readOnly(loop, () -> service.call(KvMethod.WRITE, request))
                 .thenCompose(
                         opened -> {
                             session = opened.getVersion();
@@ -83,7 +84,10 @@ final class ProgramCalls {
                         });
     }
 
-    /** Acknowledges all earlier calls, so one that was given up cannot run after this one. */
+    /**
+     * Sends a write that acknowledges all earlier ones, so that an abandoned write cannot run after
+     * it.
+     */
     private CompletionStage<ByteString> inSession(ProgramCall call) {
         sequence++;
         WriteRequest request =
@@ -95,7 +99,7 @@ final class ProgramCalls {
                                         .setSequence(sequence)
                                         .setAcknowledged(sequence - 1))
                         .build();
-        return Retry.write(loop, () -> service.call(KvMethod.WRITE, request))
+        return HedgedCall.write(loop, () -> service.call(KvMethod.WRITE, request))
                 .thenApply(
                         reply -> {
                             renewedNanos = loop.ticker().nanoTime();

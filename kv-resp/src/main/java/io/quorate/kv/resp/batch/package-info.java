@@ -1,6 +1,6 @@
 /**
- * Gathers the commands of many connections into calls of the program, and repeats these through
- * changes of leader. Each object belongs to one event loop.
+ * Batches the commands of many connections into program calls, and retries those across leader
+ * changes. Each object is confined to one event loop.
  */
 @NullMarked
 package io.quorate.kv.resp.batch;

@@ -12,10 +12,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * An argument in COMMAND DOCS, from which terminals make their hints.
+ * An argument as COMMAND DOCS describes it. Interactive clients build their hints from these.
  *
- * @param token the word before its value; empty for none
- * @param parts those of a {@code block} or {@code oneof}
+ * @param token the keyword that precedes its value; empty for none
+ * @param parts the nested arguments of a {@code block} or {@code oneof}
  */
 record Argument(String name, String type, String token, List<String> flags, List<Argument> parts) {
 

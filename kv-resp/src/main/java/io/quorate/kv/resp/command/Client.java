@@ -16,7 +16,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The state of one connection. Its event loop changes it; others may only describe or close it. */
+/**
+ * The state of one connection. Only its event loop changes it; other threads may only describe or
+ * close it.
+ */
 public final class Client {
 
     private final Server server;
@@ -43,7 +46,10 @@ public final class Client {
         this.activeNanos = connectedNanos;
     }
 
-    /** Begins a run of requests that have arrived together. */
+    /**
+     * Called before each group of requests that arrived together, so that authorization is checked
+     * again.
+     */
     public void beginRequests() {
         identity.recheck();
         markActive();
@@ -60,7 +66,8 @@ public final class Client {
             command = Commands.TABLE.of(request);
             command.role().ifPresent(role -> identity.require(role, command.name()));
         } catch (RespError e) {
-            // A web page can make a browser send commands in the body of an HTTP request.
+            // A web page can make a browser send commands in the body of an HTTP request, so HTTP
+            // closes the connection.
             quitting |= request.word(0).equals("post") || request.word(0).equals("host:");
             return request.word(0).equals("exec") && transaction.isOpen() ? abort(e) : refuse(e);
         }
@@ -83,13 +90,13 @@ public final class Client {
                                         + why.getMessage())));
     }
 
-    /** Refuses a request, and with it the open transaction. */
+    /** Refuses a request, and makes the open transaction fail at EXEC. */
     public Job refuse(RespError error) {
-        transaction.spoil();
+        transaction.markFailed();
         return Job.answered(Reply.of(error));
     }
 
-    /** Refuses a WATCH, and with it the transaction that it was to guard. */
+    /** Refuses a WATCH, and makes the transaction that it should guard fail at EXEC. */
     public Job refuseWatch(RespError error) {
         return Job.answered(transaction.watchFailed(error));
     }
@@ -98,7 +105,7 @@ public final class Client {
         return identity.isKnown();
     }
 
-    /** Takes no more requests. The connection ends after the replies to earlier ones. */
+    /** Stops accepting requests. The connection closes after the replies to earlier ones. */
     public void quit() {
         quitting = true;
     }
@@ -139,7 +146,9 @@ public final class Client {
         return transaction;
     }
 
-    /** Its name, and those of its library, by their fields in CLIENT LIST. */
+    /**
+     * The client's name and its library's name and version, keyed by their fields in CLIENT LIST.
+     */
     Map<String, String> labels() {
         return labels;
     }
@@ -195,7 +204,7 @@ public final class Client {
                 : new HostPort("unknown", 0);
     }
 
-    /** Its line in CLIENT LIST. */
+    /** This client's line in CLIENT LIST. */
     String describe() {
         return String.join(
                 " ",
@@ -209,8 +218,7 @@ public final class Client {
                 "db=" + database,
                 "sub=0 psub=0",
                 "multi=" + transaction.length(),
-                // Libraries fail without these fields, which count buffers that are not kept apart
-                // here.
+                // Client libraries fail without these buffer sizes, which are not tracked here.
                 "qbuf=0 qbuf-free=0 argv-mem=0 obl=0 oll=0 omem=0 tot-mem=0",
                 "cmd=" + lastCommand,
                 "resp=" + (resp3 ? 3 : 2),

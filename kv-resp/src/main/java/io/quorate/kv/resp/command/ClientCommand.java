@@ -24,10 +24,10 @@ interface ClientCommand extends Command {
     /** A command that MULTI queues. */
     interface Queueable extends ClientCommand {
 
-        /** Empty if the program has no part in it. */
+        /** How the command accesses the data; empty if it does not call the program. */
         Optional<Access> access();
 
-        /** The reply, given that of the program. */
+        /** Builds the client's reply from the program's reply. */
         Bytes finish(Client client, Request request, Bytes ofProgram);
     }
 
@@ -42,7 +42,7 @@ interface ClientCommand extends Command {
         }
     }
 
-    /** A command that the program answers. */
+    /** A command that the program executes and answers. */
     record Replicated(String name, int arity, Access dataAccess) implements Queueable {
 
         @Override

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** CLIENT: names, lists and ends the connections of this node. */
+/** CLIENT: names, lists and closes the connections of this node. */
 final class ClientListCommands {
 
     private static final int LABEL_LETTERS_MAX = 1_024;

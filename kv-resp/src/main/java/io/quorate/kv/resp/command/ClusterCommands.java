@@ -6,7 +6,10 @@ import io.quorate.kv.resp.wire.Reply;
 import io.quorate.kv.resp.wire.Request;
 import java.util.List;
 
-/** What cluster clients ask: all slots are at the leader. */
+/**
+ * The commands that Redis Cluster clients use for discovery. They report one shard, with all slots
+ * at the leader.
+ */
 final class ClusterCommands {
 
     private static final int SLOTS = 16_384;
@@ -15,7 +18,7 @@ final class ClusterCommands {
     private ClusterCommands() {}
 
     static List<ClientCommand> all() {
-        // These ask to be served without redirection, as every connection is.
+        // These commands turn off redirection, which never happens here anyway.
         LocalCommand.Handler granted = (client, request, reply) -> reply.ok();
         return List.of(
                 local("cluster|slots", 2, ClusterCommands::slots),
@@ -100,7 +103,10 @@ final class ClusterCommands {
         reply.integer(crc & (SLOTS - 1));
     }
 
-    /** WAIT: the further copies that every acknowledged write is sure to have. */
+    /**
+     * WAIT: returns the number of replicas, besides the leader, that every acknowledged write is
+     * guaranteed to have.
+     */
     private static void copies(Client client, Request request, Reply reply) {
         request.integer(1);
         request.integer(2, 0, Long.MAX_VALUE, "ERR timeout is not an integer or out of range");

@@ -29,7 +29,7 @@ final class Commands {
                         ConfigCommands.all(),
                         ClusterCommands.all(),
                         SentinelCommands.all(),
-                        ManualCommands.all())
+                        HelpCommands.all())
                 .forEach(all::addAll);
         return new CommandTable<>(all);
     }

@@ -18,8 +18,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * CONFIG: the parameters that clients ask for. Most state a fact, and can be set only to the value
- * that they have.
+ * CONFIG: the parameters that clients query. Most are constants, which can only be set to their
+ * current value.
  */
 final class ConfigCommands {
 
@@ -54,8 +54,8 @@ final class ConfigCommands {
     }
 
     /**
-     * The names that a pattern matches, in any case. It runs on the event loop, so only a pattern's
-     * beginning counts.
+     * A case-insensitive filter for a glob pattern. Matching runs on the event loop, so a long
+     * pattern is truncated.
      */
     static Predicate<String> matching(Request request, int index) {
         Glob glob =
@@ -73,14 +73,14 @@ final class ConfigCommands {
 
     private static void set(Client client, Request request, Reply reply) {
         Server server = client.server();
-        Map<String, String> present = parameters(client);
+        Map<String, String> current = parameters(client);
         int clientsMax = server.clientsMax();
         int idleSecondsMax = server.idleSecondsMax();
         for (int i = 2; i < request.size(); i += 2) {
             switch (request.word(i)) {
                 case "maxclients" -> clientsMax = number(request, i, 1);
                 case "timeout" -> idleSecondsMax = number(request, i, 0);
-                default -> requireUnchanged(request, i, present.get(request.word(i)));
+                default -> requireUnchanged(request, i, current.get(request.word(i)));
             }
         }
         server.clientsMax(clientsMax);

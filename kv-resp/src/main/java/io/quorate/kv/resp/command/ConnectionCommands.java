@@ -32,7 +32,7 @@ final class ConnectionCommands {
                 local("time", 1, ConnectionCommands::time));
     }
 
-    /** A token names its user, so the name that a client sends with it does not count. */
+    /** The password is a token, which identifies the user; the user name is ignored. */
     private static Job auth(Client client, Request request) {
         requireNoTransaction(client);
         if (request.size() > 3) {
@@ -96,7 +96,7 @@ final class ConnectionCommands {
 
     private static void requireNoTransaction(Client client) {
         if (client.transaction().isOpen()) {
-            client.transaction().spoil();
+            client.transaction().markFailed();
             throw new RespError("ERR Command not allowed inside a transaction");
         }
     }

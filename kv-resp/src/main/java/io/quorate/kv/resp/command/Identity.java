@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Who a client is, and what it may do. The node's answers are kept only for one run of requests, so
- * a revoked token ends open connections' rights too.
+ * Authenticates and authorizes one client. A granted role is cached only for one group of requests,
+ * so revoking a token also affects open connections.
  */
 final class Identity {
 
@@ -67,13 +67,16 @@ final class Identity {
         return refusal;
     }
 
-    /** Takes a token if the node knows it, and otherwise stays as it is. */
+    /**
+     * Switches to a token if the node accepts it. Otherwise it throws, and keeps the current
+     * identity.
+     */
     void authenticate(String secret) {
         Optional<KvToken> shown = Optional.of(KvToken.shown(secret));
         Optional<KvFailure> refusal = node.refusal(callerWith(shown), KvRole.READ, "auth");
         if (refusal.isPresent()) {
             LOG.warn(
-                    "refuses AUTH from {}: {}",
+                    "refused AUTH from {}: {}",
                     channel.remoteAddress(),
                     refusal.get().getMessage());
             throw new RespError(
@@ -93,7 +96,7 @@ final class Identity {
         granted = null;
     }
 
-    /** Called once a request has arrived, when the handshake of TLS is over. */
+    /** Must be called only after a request has arrived, so that the TLS handshake is complete. */
     private KvCaller callerWith(Optional<KvToken> shown) {
         SslHandler tls = channel.pipeline().get(SslHandler.class);
         return KvCaller.ofPeer(

@@ -14,7 +14,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** INFO. Only the section Keyspace needs the program; without a majority it is left out. */
+/**
+ * INFO. Only the Keyspace section needs the program; it is omitted if the cluster has no quorum.
+ */
 final class InfoCommand implements ClientCommand.Queueable {
 
     private static final Set<String> ALL_SECTIONS = Set.of("all", "default", "everything");

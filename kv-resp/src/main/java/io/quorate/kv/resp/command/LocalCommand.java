@@ -9,7 +9,7 @@ import io.quorate.kv.resp.wire.Request;
 import io.quorate.kv.resp.wire.RespError;
 import java.util.Optional;
 
-/** A command that this node answers without the others. */
+/** A command that this node answers by itself, without the program. */
 record LocalCommand(String name, int arity, Optional<KvRole> role, Handler handler)
         implements ClientCommand.Queueable {
 

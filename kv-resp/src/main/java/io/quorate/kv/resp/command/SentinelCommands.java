@@ -10,12 +10,15 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * What sentinel clients ask. Each node is a sentinel too, and any name of a service means this
- * cluster.
+ * The commands that Redis Sentinel clients use for discovery. Every node also acts as a sentinel,
+ * and every service name refers to this cluster.
  */
 final class SentinelCommands {
 
-    /** Listed next to the cluster's name, for clients that search the list for theirs. */
+    /**
+     * Listed in addition to the cluster's name, for clients that search the list for this default
+     * name.
+     */
     private static final String USUAL_NAME = "mymaster";
 
     private SentinelCommands() {}
@@ -35,7 +38,10 @@ final class SentinelCommands {
                 local("sentinel|sentinels", 3, SentinelCommands::sentinels));
     }
 
-    /** Clients refuse to write to any other role, and every node takes writes. */
+    /**
+     * Always reports {@code master}: every node accepts writes, and clients refuse to write to any
+     * other role.
+     */
     private static void role(Client client, Request request, Reply reply) {
         Topology topology = Topology.of(client);
         long position = topology.status().getDecided();

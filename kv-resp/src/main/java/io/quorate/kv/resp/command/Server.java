@@ -10,10 +10,13 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** What the connections of a front end share. Thread-safe. */
+/**
+ * The state that the connections of a front end share: the client list and the settings of CONFIG
+ * SET. Thread-safe.
+ */
 public final class Server {
 
-    /** The version of the command set, by which clients choose what they send. */
+    /** The Redis version that is reported. Clients use it to choose their commands. */
     static final String VERSION = "7.0.0";
 
     private final KvNode node;
@@ -30,7 +33,7 @@ public final class Server {
         return node;
     }
 
-    /** Lists a connection until it ends; empty if there are too many. */
+    /** Registers a connection until it closes; returns empty if the connection limit is reached. */
     public synchronized Optional<Client> admit(Channel channel) {
         if (clients.size() >= clientsMax) {
             return Optional.empty();
@@ -57,7 +60,7 @@ public final class Server {
         clientsMax = count;
     }
 
-    /** How long a connection may be idle; 0 for ever. */
+    /** How long a connection may be idle; 0 for no limit. */
     public int idleSecondsMax() {
         return idleSecondsMax;
     }

@@ -10,11 +10,12 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The cluster as clients see it: one shard, with the leader as its primary. Every node serves every
- * command, so an outdated picture does no harm.
+ * The cluster as Redis clients see it: one shard, with the leader as its primary. Every node serves
+ * every command, so an outdated view does no harm.
  *
- * @param primary the leader, or this node if it knows of none that it can reach and name
- * @param nodes those that serve this protocol and are connected to this one, the primary first
+ * @param primary the leader; this node if the leader is unknown, disconnected or has no RESP
+ *     address
+ * @param nodes the nodes that serve RESP and are connected to this one, the primary first
  */
 record Topology(StatusReply status, Node self, Node primary, List<Node> nodes) {
 
@@ -69,7 +70,9 @@ record Topology(StatusReply status, Node self, Node primary, List<Node> nodes) {
         return status.getLeader() != 0;
     }
 
-    /** A node that runs alone has no log, and depends on its store. */
+    /**
+     * Whether writes survive a restart. A standalone node has no log, so that depends on its store.
+     */
     boolean isDurable() {
         return !(status.getStorage().isEmpty() ? status.getStore() : status.getStorage())
                 .equals("memory");

@@ -14,13 +14,13 @@ import java.util.Map;
 
 /**
  * The watched keys of a connection, and the commands that it has queued since MULTI. Together they
- * must fit into one command of the log.
+ * must fit into one log entry.
  */
 final class Transaction {
 
     private static final Bytes QUEUED = Text.bytes("+QUEUED\r\n");
 
-    /** The approximate size of the objects around one string. */
+    /** The approximate object overhead of one string. */
     private static final int OBJECT_BYTES = 64;
 
     record Queued(ClientCommand.Queueable command, Request request) {}
@@ -33,7 +33,7 @@ final class Transaction {
     private volatile int length = -1;
     private long bytes;
     private long strings;
-    private boolean spoiled;
+    private boolean failed;
     private boolean missesWatch;
 
     Transaction(int bytesMax) {
@@ -44,7 +44,7 @@ final class Transaction {
         return length >= 0;
     }
 
-    /** The number of queued commands; -1 before MULTI. Any thread may ask. */
+    /** The number of queued commands; -1 before MULTI. Safe to call from any thread. */
     int length() {
         return length;
     }
@@ -59,7 +59,7 @@ final class Transaction {
 
     Job queue(ClientCommand.Queueable command, Request request) {
         if (!reserve(new Unit.Step(0, request).bytes(), request.size())) {
-            spoil();
+            markFailed();
             throw tooLarge();
         }
         queue.add(new Queued(command, request));
@@ -68,7 +68,8 @@ final class Transaction {
     }
 
     /**
-     * Notes the program's stamps for some keys, and returns the reply. A key keeps its first stamp.
+     * Records the stamps that the program returned for the keys of a WATCH, and returns the reply.
+     * A key that is already watched keeps its first stamp.
      */
     Bytes watch(int database, List<Bytes> keys, Bytes stamps) {
         int size = Unit.Watch.STAMP_BYTES;
@@ -85,7 +86,10 @@ final class Transaction {
         return Reply.OK;
     }
 
-    /** A client may have sent EXEC already, which must not run unguarded. */
+    /**
+     * Records that a WATCH failed. The client may have pipelined EXEC already, which must not run
+     * unguarded.
+     */
     Bytes watchFailed(RespError error) {
         missesWatch = true;
         return Reply.of(error);
@@ -104,17 +108,17 @@ final class Transaction {
         return RespError.tooLarge("transaction", bytesMax, "consensus.command_bytes_max");
     }
 
-    void spoil() {
-        spoiled = isOpen();
+    void markFailed() {
+        failed = isOpen();
     }
 
     /** Ends the transaction with EXEC. */
     Job execute(Client client) {
         try {
-            if (spoiled || missesWatch) {
+            if (failed || missesWatch) {
                 throw new RespError("EXECABORT Transaction discarded because of previous errors.");
             }
-            return new Execution(client, client.isResp3(), List.copyOf(queue))
+            return new ExecRequest(client, client.isResp3(), List.copyOf(queue))
                     .job(List.copyOf(watches.values()));
         } finally {
             clear();
@@ -127,7 +131,7 @@ final class Transaction {
         length = -1;
         bytes = 0;
         strings = 0;
-        spoiled = false;
+        failed = false;
         missesWatch = false;
     }
 }

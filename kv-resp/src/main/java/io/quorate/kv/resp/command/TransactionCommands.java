@@ -50,8 +50,8 @@ final class TransactionCommands {
     }
 
     /**
-     * A stamp cannot tell the writes of one batch apart. As a barrier, WATCH takes effect at the
-     * end of its batch.
+     * All writes of one batch have the same version, so a stamp cannot distinguish them. WATCH is
+     * therefore a barrier, and takes effect at the end of its batch.
      */
     private static Job watch(Client client, Request request) {
         Transaction transaction = client.transaction();

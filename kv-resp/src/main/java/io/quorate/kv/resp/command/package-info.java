@@ -1,4 +1,4 @@
-/** What a connection remembers, and the commands that a node answers by itself. */
+/** The state of client connections, and the commands that a node answers without the program. */
 @NullMarked
 package io.quorate.kv.resp.command;
 

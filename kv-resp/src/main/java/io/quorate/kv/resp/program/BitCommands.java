@@ -80,7 +80,7 @@ final class BitCommands {
         reply.integer(found < 0 && findsPadding ? bits.last() + 1 : found);
     }
 
-    /** The bits that {@code [start [end [BYTE|BIT]]]} names. */
+    /** Parses {@code [start [end [BYTE|BIT]]]} into a span of bit offsets. */
     private static Span span(Request request, int at, Bytes value) {
         long start = request.size() > at ? request.integer(at) : 0;
         int unitBits =

@@ -88,11 +88,11 @@ record BitField(
                     "ERR Invalid bitfield type. Use something like i16 u8. Note that u64 is not"
                             + " supported but i64 is.");
         }
-        Bytes place = request.get(at + 1);
+        Bytes position = request.get(at + 1);
         long offset =
                 request.text(at + 1).startsWith("#")
-                        ? Bits.offset(place.slice(1, place.size()), (int) width)
-                        : Bits.offset(place, 1);
+                        ? Bits.offset(position.slice(1, position.size()), (int) width)
+                        : Bits.offset(position, 1);
         long operand = action == Action.GET ? 0 : request.integer(at + 2);
         return new BitField(action, signed, (int) width, offset, operand, overflow);
     }

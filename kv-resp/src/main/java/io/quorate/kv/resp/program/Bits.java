@@ -4,14 +4,17 @@ import io.quorate.api.Bytes;
 import io.quorate.kv.resp.wire.RespError;
 import io.quorate.kv.resp.wire.Text;
 
-/** A string as bits, the highest of its first byte first. Beyond its end all bits are 0. */
+/**
+ * Bit operations on strings. Bit 0 is the most significant bit of the first byte; bits beyond the
+ * end are 0.
+ */
 final class Bits {
 
     private static final long OFFSET_MAX = (1L << 32) - 1;
 
     private Bits() {}
 
-    /** Parses an offset that counts in units of some bits. */
+    /** Parses an offset in units of {@code unitBits}, and returns it in bits. */
     static long offset(Bytes text, int unitBits) {
         long units = Text.integer(text).orElse(-1);
         if (units < 0 || units > OFFSET_MAX / unitBits) {
@@ -49,7 +52,7 @@ final class Bits {
         return count;
     }
 
-    /** The offset of the first bit that is set, or clear; -1 if there is none. */
+    /** The offset of the first bit in the span that has the given value; -1 if there is none. */
     static long find(Bytes value, Span bits, boolean set) {
         for (int i = (int) (bits.first() / Byte.SIZE); i <= bits.last() / Byte.SIZE; i++) {
             int found = (set ? value.get(i) : ~value.get(i)) & mask(bits, i);
@@ -64,7 +67,7 @@ final class Bits {
         return 0x80 >>> (int) (offset % Byte.SIZE);
     }
 
-    /** The bits of one byte that lie in a span. */
+    /** The mask of those bits of one byte that are within a span. */
     private static int mask(Span bits, int index) {
         long begin = (long) index * Byte.SIZE;
         return (0xff >>> (int) Math.max(0, bits.first() - begin))

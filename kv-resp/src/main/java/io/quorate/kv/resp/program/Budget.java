@@ -5,12 +5,12 @@ import io.quorate.kv.KvException;
 import io.quorate.kv.program.ProgramContext;
 
 /**
- * Bounds the time and the memory of one run. Work is counted in steps, each about the cost of
- * handling one byte, so all replicas stop at the same point.
+ * Bounds the time and memory of one program call. Work is counted in steps, each about the cost of
+ * handling one byte, so that all replicas stop at the same point.
  */
 final class Budget {
 
-    /** The cost of reaching a stored key. */
+    /** The cost of looking up a stored key. */
     static final int KEY_STEPS = 128;
 
     private static final long STEPS_MAX = 1L << 29;
@@ -20,7 +20,7 @@ final class Budget {
     private long steps;
     private long replyBytes;
 
-    boolean hasRoomForUnit() {
+    boolean allowsAnotherUnit() {
         return steps < BATCH_STEPS && replyBytes < BATCH_REPLY_BYTES;
     }
 
@@ -39,18 +39,18 @@ final class Budget {
         spend(KEY_STEPS + valueBytes);
     }
 
-    /** Opening an iterator costs more than moving it. */
+    /** Charges for opening an iterator, which costs more than advancing it. */
     void beginScan() {
         spend(32L * KEY_STEPS);
     }
 
     void replied(long bytes) {
-        requireReplyRoom(bytes);
+        checkReplySize(bytes);
         replyBytes += bytes;
     }
 
-    /** Checks a reply while it grows. */
-    void requireReplyRoom(long bytes) {
+    /** Throws if a reply that is still being built has become too large. */
+    void checkReplySize(long bytes) {
         if (replyBytes + bytes > ProgramContext.REPLY_BYTES_MAX) {
             throw new KvException(
                     new KvError.Invalid(

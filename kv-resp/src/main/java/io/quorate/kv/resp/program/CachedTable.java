@@ -9,8 +9,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The table of a database during one run. A small entry is read and written once, however many
- * commands of the batch use it.
+ * A write-back cache over a database's table, for one program call. A small entry is read and
+ * written once, however many commands of the batch use it.
  */
 final class CachedTable {
 
@@ -24,7 +24,7 @@ final class CachedTable {
     private final ProgramTable table;
     private final Map<Bytes, Slot> slots = new HashMap<>();
 
-    /** In the order of their first changes. */
+    /** The changed slots, in the order of their first change. */
     private final List<Slot> dirty = new ArrayList<>();
 
     CachedTable(ProgramTable table) {
@@ -36,14 +36,14 @@ final class CachedTable {
         if (slot != null) {
             return slot.entry;
         }
-        Entry entry = table.get(Entry.place(key)).map(Entry::decode).orElse(null);
+        Entry entry = table.get(Entry.storageKey(key)).map(Entry::decode).orElse(null);
         if (entry == null || entry.storedBytes() <= CACHED_BYTES_MAX) {
             slot(key).entry = entry;
         }
         return entry;
     }
 
-    /** Sets an entry whose deadline is not reached. */
+    /** Stores an entry that has not expired. */
     void put(Entry entry) {
         if (entry.storedBytes() > CACHED_BYTES_MAX) {
             forget(entry.key());
@@ -60,7 +60,7 @@ final class CachedTable {
 
     void delete(Bytes key) {
         forget(key);
-        table.delete(Entry.place(key));
+        table.delete(Entry.storageKey(key));
     }
 
     void clear() {
@@ -69,7 +69,7 @@ final class CachedTable {
         table.clear();
     }
 
-    /** The table with all changes, to count or to scan. */
+    /** Writes back all changes, and returns the underlying table for counting or scanning. */
     ProgramTable stored() {
         writeBack();
         return table;
@@ -86,7 +86,7 @@ final class CachedTable {
     }
 
     private void write(Entry entry) {
-        table.put(Entry.place(entry.key()), entry.encode(), entry.deadline());
+        table.put(Entry.storageKey(entry.key()), entry.encode(), entry.deadline());
     }
 
     private Slot slot(Bytes key) {

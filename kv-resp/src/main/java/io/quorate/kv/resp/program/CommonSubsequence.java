@@ -17,7 +17,7 @@ final class CommonSubsequence {
     private static final long PAIRS_MAX = 1L << 26;
     private static final int PAIR_STEPS = 4;
 
-    /** Bytes in a row that both strings have, with where they begin in each. */
+    /** A run of bytes that both strings contain, with its start in each. */
     private record Match(int inFirst, int inSecond, int length) {}
 
     private record Options(

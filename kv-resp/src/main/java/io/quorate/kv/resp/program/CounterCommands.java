@@ -14,7 +14,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The commands that count in strings. Fractions are decimal, so they are the same on every machine.
+ * INCR, DECR and their variants. INCRBYFLOAT uses decimal arithmetic, so its results are the same
+ * on every machine.
  */
 final class CounterCommands {
 

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 /** A command that the program runs. */
 public final class DataCommand implements Command {
 
-    /** Throws a {@link RespError} only before its first change. */
+    /** Executes a command. It may throw a {@link RespError} only before it has changed anything. */
     interface Handler {
         void run(Database db, Request request, Reply reply);
     }

@@ -10,10 +10,11 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys of one database during one run.
+ * The keys of one numbered database, during one program call.
  *
- * <p>WATCH must notice a key that came and went. So a key that is deleted or gets a deadline leaves
- * its version in a removal mark. Keys share 65,536 marks by hash, which therefore need no sweeping.
+ * <p>WATCH must detect a key that was created and then removed. So deleting a key, or giving it a
+ * deadline, writes the current version to a removal marker. Keys share 65,536 markers by hash, so
+ * the markers need no garbage collection.
  */
 final class Database {
 
@@ -23,14 +24,14 @@ final class Database {
     private final CachedTable table;
 
     /** The version of the last flush or swap. */
-    private final long generation;
+    private final long resetVersion;
 
-    Database(Databases all, int index, int tableNumber, long generation) {
+    Database(Databases all, int index, int tableNumber, long resetVersion) {
         this.all = all;
         this.index = index;
         this.tableNumber = tableNumber;
         this.table = all.table(tableNumber);
-        this.generation = generation;
+        this.resetVersion = resetVersion;
     }
 
     Databases all() {
@@ -81,7 +82,7 @@ final class Database {
         return Objects.requireNonNullElse(value(key), Bytes.EMPTY);
     }
 
-    /** Sets a key and its deadline. One that is reached already removes the key. */
+    /** Sets a key and its deadline. A deadline that has already passed deletes the key. */
     void put(Bytes key, Bytes value, long deadline) {
         store(key, value, deadline);
         if (deadline != Keyspace.NEVER) {
@@ -96,7 +97,7 @@ final class Database {
     }
 
     private void store(Bytes key, Bytes value, long deadline) {
-        requireRoom(key, value.size());
+        checkSizeLimits(key, value.size());
         budget().changed(value.size());
         if (deadline <= nowMillis()) {
             table.delete(key);
@@ -120,8 +121,8 @@ final class Database {
         table.clear();
     }
 
-    /** Checks the limits of a key and its value. */
-    void requireRoom(Bytes key, long valueBytes) {
+    /** Throws if a key or its value exceeds the size limits. */
+    void checkSizeLimits(Bytes key, long valueBytes) {
         KvLimits limits = all.context().limits();
         if (key.size() > limits.keyBytesMax()) {
             throw RespError.tooLarge("key", limits.keyBytesMax(), "kv.key_bytes_max");
@@ -131,20 +132,20 @@ final class Database {
         }
     }
 
-    /** A copy of a key's value to change, padded with zeros to at least a size. */
+    /** A mutable copy of a value, padded with zeros to at least {@code size} bytes. */
     byte[] padded(Bytes key, Bytes value, long size) {
-        requireRoom(key, size);
+        checkSizeLimits(key, size);
         byte[] copy = new byte[(int) Math.max(size, value.size())];
         value.copyTo(copy, 0);
         return copy;
     }
 
-    /** Visits the keys from a hash on, while the visitor returns true. */
+    /** Visits the keys in hash order, starting at a hash, until the visitor returns false. */
     void scan(long firstHash, Predicate<Entry> visitor) {
         budget().beginScan();
         table.stored()
                 .scan(
-                        Entry.place(firstHash, Bytes.EMPTY),
+                        Entry.storageKey(firstHash, Bytes.EMPTY),
                         item -> {
                             budget().spend(
                                             Budget.KEY_STEPS
@@ -154,19 +155,22 @@ final class Database {
                         });
     }
 
-    /** Bytes that differ in every later version that has written or lost the key. */
+    /**
+     * The stamp that WATCH compares. It changes whenever the key is written or removed, or its
+     * database is flushed or swapped.
+     */
     Bytes stamp(Bytes key) {
         Entry entry = get(key);
         long state =
                 entry != null
                         ? entry.version()
                         : -all.meta()
-                                .get(mark(key))
+                                .get(markerKey(key))
                                 .map(item -> item.value().asByteBuffer().getLong())
                                 .orElse(0L);
         return Bytes.wrap(
                 ByteBuffer.allocate(Unit.Watch.STAMP_BYTES)
-                        .putLong(generation)
+                        .putLong(resetVersion)
                         .putLong(state)
                         .array());
     }
@@ -174,14 +178,14 @@ final class Database {
     private void markRemoval(Bytes key) {
         all.meta()
                 .put(
-                        mark(key),
+                        markerKey(key),
                         Bytes.wrap(
                                 ByteBuffer.allocate(Long.BYTES)
                                         .putLong(all.context().version())
                                         .array()));
     }
 
-    private Bytes mark(Bytes key) {
+    private Bytes markerKey(Bytes key) {
         long hash = Entry.hashOf(key) + index;
         return Bytes.wrap(new byte[] {'r', (byte) (hash >>> Byte.SIZE), (byte) hash});
     }

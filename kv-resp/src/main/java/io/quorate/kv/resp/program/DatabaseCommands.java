@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The commands on whole databases, and the program's parts of INFO and WATCH. These two return
- * plain bytes for the front end.
+ * The commands on entire databases, and the program's share of INFO and WATCH. Those two return raw
+ * bytes for the front end, not RESP replies.
  */
 final class DatabaseCommands {
 

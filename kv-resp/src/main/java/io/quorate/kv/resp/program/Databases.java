@@ -10,11 +10,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The numbered databases during one run.
+ * The numbered databases, during one program call.
  *
- * <p>The table {@code meta} has a record {@code d number} for each database that was flushed or
- * swapped: the number of its table, and the version of that change. It also has the removal marks
- * of {@link Database}.
+ * <p>The table {@code meta} has a record, with the key {@code d} plus the database's index, for
+ * each database that was flushed or swapped. The record holds the number of the database's table
+ * and the version of that change. The same table holds the removal markers of {@link Database}.
  */
 public final class Databases {
 
@@ -32,7 +32,7 @@ public final class Databases {
         this.meta = context.table("meta");
     }
 
-    /** Checks the number of a database that a client has named. */
+    /** Validates a database index that a client has sent. */
     public static int index(long number) {
         if (number < 0 || number >= COUNT) {
             throw new RespError("ERR DB index is out of range");
@@ -57,7 +57,7 @@ public final class Databases {
                 number, absent -> new CachedTable(context.table("db" + number)));
     }
 
-    /** Ends the run. */
+    /** Writes back the cached changes, at the end of the program call. */
     void writeBack() {
         tables.values().forEach(CachedTable::writeBack);
     }
@@ -66,7 +66,7 @@ public final class Databases {
         Database database = opened[index];
         if (database == null) {
             database =
-                    meta.get(place(index))
+                    meta.get(metaKey(index))
                             .map(item -> item.value().asByteBuffer())
                             .map(in -> new Database(this, index, in.get(), in.getLong()))
                             .orElseGet(() -> new Database(this, index, index, 0));
@@ -94,7 +94,7 @@ public final class Databases {
 
     private void assign(int index, int table) {
         meta.put(
-                place(index),
+                metaKey(index),
                 Bytes.wrap(
                         ByteBuffer.allocate(1 + Long.BYTES)
                                 .put((byte) table)
@@ -103,7 +103,7 @@ public final class Databases {
         opened[index] = null;
     }
 
-    private static Bytes place(int index) {
+    private static Bytes metaKey(int index) {
         return Bytes.wrap(new byte[] {'d', (byte) index});
     }
 }

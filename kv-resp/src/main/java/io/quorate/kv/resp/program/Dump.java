@@ -49,9 +49,10 @@ final class Dump {
     }
 
     /**
-     * The string in a payload.
+     * Decodes the string in a payload.
      *
-     * @param sizeCheck may refuse a size before that is allocated
+     * @param sizeCheck receives the uncompressed size before it is allocated, and may throw to
+     *     refuse it
      */
     static Bytes decode(Bytes payload, LongConsumer sizeCheck) {
         if (payload.size() < FOOTER_BYTES || !hasValidFooter(payload)) {

@@ -5,12 +5,13 @@ import io.quorate.kv.program.Keyspace;
 import java.nio.ByteBuffer;
 
 /**
- * A key as it is stored. Its place is a hash and then the key, so a hash is a cursor that every
- * node understands. Its record is a type, the version that wrote it, and the value.
+ * A key and its value, as they are stored. The storage key is a hash followed by the key, so a hash
+ * can serve as a SCAN cursor at every node. The stored value is a type byte, the version that wrote
+ * it, and the value.
  */
 record Entry(Bytes key, Bytes value, long version, long deadline) {
 
-    /** Few enough for clients that keep a cursor in a double. */
+    /** Small enough for clients that keep a SCAN cursor in a double. */
     private static final int HASH_BYTES = 6;
 
     static final long HASH_MAX = (1L << (Byte.SIZE * HASH_BYTES)) - 1;
@@ -28,15 +29,15 @@ record Entry(Bytes key, Bytes value, long version, long deadline) {
                 >>> (Long.SIZE - Byte.SIZE * HASH_BYTES);
     }
 
-    static Bytes place(Bytes key) {
-        return place(hashOf(key), key);
+    static Bytes storageKey(Bytes key) {
+        return storageKey(hashOf(key), key);
     }
 
-    static Bytes place(long hash, Bytes key) {
-        byte[] place = new byte[HASH_BYTES + key.size()];
-        ByteBuffer.wrap(place).putShort((short) (hash >>> Integer.SIZE)).putInt((int) hash);
-        key.copyTo(place, HASH_BYTES);
-        return Bytes.wrap(place);
+    static Bytes storageKey(long hash, Bytes key) {
+        byte[] storageKey = new byte[HASH_BYTES + key.size()];
+        ByteBuffer.wrap(storageKey).putShort((short) (hash >>> Integer.SIZE)).putInt((int) hash);
+        key.copyTo(storageKey, HASH_BYTES);
+        return Bytes.wrap(storageKey);
     }
 
     Bytes encode() {

@@ -4,7 +4,9 @@ import io.quorate.kv.program.Keyspace;
 import io.quorate.kv.resp.wire.Request;
 import io.quorate.kv.resp.wire.RespError;
 
-/** The ways to name a deadline: in seconds or milliseconds, from now or from 1970. */
+/**
+ * The forms of an expiry time: in seconds or milliseconds, relative to now or to the Unix epoch.
+ */
 enum Expiry {
     EX(1_000, true),
     PX(1, true),
@@ -19,7 +21,7 @@ enum Expiry {
         this.relative = relative;
     }
 
-    /** The deadline that an argument names, which may be in the past. */
+    /** Converts an argument to a deadline, which may be in the past. */
     long deadline(Request request, int index, long nowMillis) {
         try {
             long millis = Math.multiplyExact(request.integer(index), unitMillis);
@@ -29,7 +31,7 @@ enum Expiry {
         }
     }
 
-    /** The same for an argument that must be above 0. */
+    /** Like {@link #deadline}, for an argument that must be positive. */
     long positiveDeadline(Request request, int index, long nowMillis) {
         if (request.integer(index) <= 0) {
             throw invalid(request);
@@ -37,7 +39,7 @@ enum Expiry {
         return deadline(request, index, nowMillis);
     }
 
-    /** A deadline in this form, rounded to the nearest unit. */
+    /** Converts a deadline to this form, rounded to the nearest unit. */
     long amount(long deadline, long nowMillis) {
         long millis = Math.max(0, deadline - (relative ? nowMillis : 0));
         return Long.divideUnsigned(millis + unitMillis / 2, unitMillis);

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The commands on deadlines, which are in the group's time. */
+/**
+ * The commands that read and set expiry times. They use the cluster's replicated time, not the
+ * node's clock.
+ */
 final class ExpiryCommands {
 
     private static final Set<String> CONDITIONS = Set.of("nx", "xx", "gt", "lt");

@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads the fields of the program's arguments and reply. Anybody can call the program, so each is
- * checked.
+ * Reads the binary fields of the program's argument and reply. Any client can call the program
+ * directly, so every field is validated.
  */
 final class Fields {
 
@@ -37,13 +37,15 @@ final class Fields {
         return at < bytes.size();
     }
 
-    /** One byte within inclusive bounds. */
+    /** Reads one byte, which must be within the inclusive bounds. */
     int small(int min, int max) {
         require(hasMore() && bytes.get(at) >= min && bytes.get(at) <= max);
         return bytes.get(at++);
     }
 
-    /** The number of items that follow, each of at least one byte. */
+    /**
+     * Reads the number of items that follow. Each takes at least one byte, which bounds the number.
+     */
     int count() {
         require(bytes.size() - at >= Integer.BYTES);
         int count = 0;

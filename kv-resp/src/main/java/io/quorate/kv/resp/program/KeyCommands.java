@@ -12,7 +12,7 @@ import io.quorate.kv.resp.wire.Text;
 import java.util.List;
 import java.util.function.BiConsumer;
 
-/** The commands on whole keys. */
+/** The commands that work on keys regardless of their values. */
 final class KeyCommands {
 
     private static final int EMBEDDED_BYTES_MAX = 44;
@@ -160,7 +160,7 @@ final class KeyCommands {
                 request.integer(2) == 0
                         ? Keyspace.NEVER
                         : expiry.deadline(request, 2, db.nowMillis());
-        db.put(key, Dump.decode(request.get(3), size -> db.requireRoom(key, size)), deadline);
+        db.put(key, Dump.decode(request.get(3), size -> db.checkSizeLimits(key, size)), deadline);
         reply.ok();
     }
 }

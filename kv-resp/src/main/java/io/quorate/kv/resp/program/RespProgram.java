@@ -11,10 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Runs the {@link Unit}s in its one argument in order, and returns their {@link UnitResult}s.
+ * The program that executes RESP commands in the state machine. Its one argument is a sequence of
+ * {@link Unit}s; it runs them in order, and returns their {@link UnitResult}s.
  *
- * <p>It stops early after much work or a large reply; the caller sends the rest again. If a unit
- * breaks a limit of {@link Budget}, the whole call fails and changes nothing.
+ * <p>It stops early after much work or a large reply, and the caller resends the remaining units.
+ * If one unit exceeds a limit of {@link Budget}, the entire call fails and changes nothing.
  */
 public final class RespProgram implements KvProgram {
 
@@ -38,7 +39,7 @@ public final class RespProgram implements KvProgram {
         List<UnitResult> results = new ArrayList<>();
         do {
             results.add(run(Unit.decode(units), databases));
-        } while (units.hasMore() && budget.hasRoomForUnit());
+        } while (units.hasMore() && budget.allowsAnotherUnit());
         databases.writeBack();
         return UnitResult.encode(results);
     }

@@ -13,12 +13,15 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.Predicate;
 
-/** The commands that walk over keys, in the order of their hashes. */
+/** The commands that iterate over keys, in hash order. */
 final class ScanCommands {
 
     private static final int COUNT_DEFAULT = 10;
 
-    /** RANDOMKEY chooses among so many neighbours, since the gaps between hashes are uneven. */
+    /**
+     * RANDOMKEY picks among this many consecutive keys, which evens out the bias from uneven gaps
+     * between hashes.
+     */
     private static final int SAMPLE_KEYS = 8;
 
     private ScanCommands() {}
@@ -96,13 +99,16 @@ final class ScanCommands {
             this.visitsLeft = count;
         }
 
-        /** A page never ends between keys of one hash, since no cursor lies between them. */
+        /**
+         * Adds an entry, or returns false if the page is full. A page never ends between keys with
+         * the same hash, since a cursor cannot point between them.
+         */
         boolean addUnlessFull(Entry entry) {
             long hash = Entry.hashOf(entry.key());
             boolean isFull =
                     visitsLeft-- <= 0
                             || keys.bytes().size() >= FULL_BYTES
-                            || !budget.hasRoomForUnit();
+                            || !budget.allowsAnotherUnit();
             if (isFull && lastHash >= 0 && hash != lastHash) {
                 nextCursor = hash;
                 return false;
@@ -114,7 +120,7 @@ final class ScanCommands {
         boolean add(Entry entry) {
             if (glob.matches(entry.key())) {
                 size++;
-                budget.requireReplyRoom(keys.bulk(entry.key()).bytes().size());
+                budget.checkReplySize(keys.bulk(entry.key()).bytes().size());
             }
             return true;
         }

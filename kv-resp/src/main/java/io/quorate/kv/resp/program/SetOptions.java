@@ -10,8 +10,8 @@ import java.util.Set;
  * The options of SET and GETEX.
  *
  * @param condition {@code nx}, {@code xx} or empty
- * @param lifetime the option that concerns the deadline, or empty
- * @param amountIndex the argument of that option; 0 if it has none
+ * @param lifetime the expiry option, such as {@code ex} or {@code keepttl}; empty if there is none
+ * @param amountIndex the index of that option's argument in the request; 0 if it has none
  */
 record SetOptions(String condition, boolean get, String lifetime, int amountIndex) {
 

@@ -3,14 +3,17 @@ package io.quorate.kv.resp.program;
 /** The indexes from {@code first} to {@code last}, both included. */
 record Span(long first, long last) {
 
-    /** Cuts a client's range to a length. Negative indexes count from the end. */
+    /** Clamps a client's range to a length. Negative indexes count from the end. */
     static Span within(long length, long start, long end) {
         return new Span(
                 start < 0 ? Math.max(0, length + start) : start,
                 Math.min(length - 1, end < 0 ? Math.max(0, length + end) : end));
     }
 
-    /** Whether a range ends before it begins, though cutting could move both ends to 0. */
+    /**
+     * Whether a range of negative indexes ends before it starts. Check this before clamping, which
+     * could move both ends to 0.
+     */
     static boolean isReversed(long start, long end) {
         return start < 0 && end < start;
     }

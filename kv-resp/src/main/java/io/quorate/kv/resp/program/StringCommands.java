@@ -41,7 +41,7 @@ final class StringCommands {
         reply.array(request.size() - 1);
         for (Bytes key : request.from(1)) {
             reply.bulk(db.value(key));
-            db.budget().requireReplyRoom(reply.bytes().size());
+            db.budget().checkReplySize(reply.bytes().size());
         }
     }
 
@@ -113,7 +113,7 @@ final class StringCommands {
             throw RespError.arity(request.word(0));
         }
         for (int i = 1; i < request.size(); i += 2) {
-            db.requireRoom(request.get(i), request.get(i + 1).size());
+            db.checkSizeLimits(request.get(i), request.get(i + 1).size());
         }
     }
 

@@ -6,10 +6,13 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Commands that run together, unless a watched key has changed: one command, or a transaction. */
+/**
+ * Commands that the program executes atomically, unless a watched key has changed: a single
+ * command, or a transaction.
+ */
 public record Unit(boolean resp3, List<Watch> watches, List<Step> steps) {
 
-    /** A key, with what WATCH has returned for it. */
+    /** A watched key, with the stamp that WATCH read for it. */
     public record Watch(int database, Bytes key, Bytes stamp) {
 
         public static final int STAMP_BYTES = 2 * Long.BYTES;

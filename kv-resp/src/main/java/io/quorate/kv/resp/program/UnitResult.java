@@ -9,7 +9,7 @@ import java.util.List;
  * The result of a {@link Unit}.
  *
  * @param ran false if a watched key had changed
- * @param replies one for each step that ran, ready to be sent
+ * @param replies the encoded RESP reply of each step that ran
  */
 public record UnitResult(boolean ran, List<Bytes> replies) {
 

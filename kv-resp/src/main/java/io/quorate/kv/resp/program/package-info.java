@@ -1,6 +1,6 @@
 /**
- * The commands that run in the state machine. Their changes, replies and limits are part of the log
- * format: any other behaviour needs a new version of the program.
+ * The commands that run in the state machine. All replicas must agree on their effects, replies and
+ * limits, so any change of behaviour needs a new version of the program.
  */
 @NullMarked
 package io.quorate.kv.resp.program;

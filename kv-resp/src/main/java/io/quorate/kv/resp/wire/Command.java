@@ -3,10 +3,13 @@ package io.quorate.kv.resp.wire;
 /** A command that clients can send. */
 public interface Command {
 
-    /** In lower case; for a subcommand such as {@code client|id}. */
+    /** The name in lower case. A subcommand is named like {@code client|id}. */
     String name();
 
-    /** The number of parts of a request, with the name; negative for at least so many. */
+    /**
+     * The number of parts in a request, including the name. A negative arity {@code -n} means at
+     * least {@code n}.
+     */
     int arity();
 
     default boolean accepts(Request request) {

@@ -15,7 +15,7 @@ public final class CommandTable<C extends Command> {
     private final Map<String, C> commands = new HashMap<>();
     private final Set<String> containers = new HashSet<>();
 
-    /** A later command replaces an earlier one of the same name. */
+    /** Creates a table. A later command replaces an earlier one with the same name. */
     public CommandTable(List<? extends C> all) {
         for (C command : all) {
             commands.put(command.name(), command);
@@ -35,9 +35,9 @@ public final class CommandTable<C extends Command> {
     }
 
     /**
-     * The command of a request.
+     * Finds the command that a request names.
      *
-     * @throws RespError if there is none, or the number of arguments is wrong
+     * @throws RespError if the command is unknown, or the number of arguments is wrong
      */
     public C of(Request request) {
         String name = request.word(0);

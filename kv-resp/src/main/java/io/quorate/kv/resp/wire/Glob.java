@@ -4,10 +4,10 @@ import io.quorate.api.Bytes;
 import java.util.function.LongConsumer;
 
 /**
- * A pattern with {@code *}, {@code ?}, {@code [^a-z]} and backslashes. It backtracks only to the
- * last star, so a match takes at most the product of both lengths.
+ * A glob pattern with {@code *}, {@code ?}, {@code [^a-z]} and backslash escapes. Matching
+ * backtracks only to the last star, so its time is bounded by the product of both lengths.
  *
- * @param steps is told of the work done, and may throw to end it
+ * @param steps receives the amount of work done, and may throw to abort the match
  */
 public record Glob(Bytes pattern, LongConsumer steps) {
 
@@ -37,7 +37,10 @@ public record Glob(Bytes pattern, LongConsumer steps) {
         return at == pattern.size();
     }
 
-    /** The end of the element that begins at an index, if it matches a letter. */
+    /**
+     * Matches one byte against the pattern element at an index. Returns the index after the
+     * element, or {@link #MISMATCH}.
+     */
     private int after(int at, int letter) {
         if (at == pattern.size()) {
             return MISMATCH;

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 
-/** Splits a request that is a line of text: words, with quotes and escapes as in a shell. */
+/** Parses an inline request: a line of words, with quotes and escapes as in a shell. */
 public final class InlineRequest {
 
     private final String line;

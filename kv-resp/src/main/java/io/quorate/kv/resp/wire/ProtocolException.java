@@ -2,7 +2,10 @@ package io.quorate.kv.resp.wire;
 
 import io.quorate.api.Bytes;
 
-/** Input after which the next request cannot be found, so the connection must end. */
+/**
+ * Malformed input after which the start of the next request cannot be found, so the connection must
+ * close.
+ */
 public final class ProtocolException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -20,7 +20,7 @@ public final class Reply {
         this.resp3 = resp3;
     }
 
-    /** An error, which is the same in both versions. */
+    /** Encodes an error, which is the same in RESP2 and RESP3. */
     public static Bytes of(RespError error) {
         String line = String.valueOf(error.getMessage()).replace('\r', ' ').replace('\n', ' ');
         return new Reply(false).line('-', line).bytes();
@@ -38,7 +38,7 @@ public final class Reply {
         return line(':', Long.toString(value));
     }
 
-    /** The integer 1 or 0. */
+    /** Writes a boolean as the integer 1 or 0. */
     public Reply flag(boolean value) {
         return integer(value ? 1 : 0);
     }
@@ -47,12 +47,12 @@ public final class Reply {
         return bulk(Text.bytes(text));
     }
 
-    /** A string, or nil for null. */
+    /** Writes a bulk string, or nil for null. */
     public Reply bulk(@Nullable Bytes value) {
         return value == null ? nil() : header('$', value.size()).raw(value).endLine();
     }
 
-    /** Text that a terminal shows without quotes. */
+    /** Writes a verbatim string, which interactive clients show without quotes. */
     public Reply verbatim(String text) {
         Bytes marked = Text.bytes("txt:" + text);
         return resp3 ? header('=', marked.size()).raw(marked).endLine() : bulk(text);
@@ -90,14 +90,14 @@ public final class Reply {
         return this;
     }
 
-    /** A set of simple strings. */
+    /** Writes a set of simple strings. */
     public Reply flags(List<String> flags) {
         set(flags.size());
         flags.forEach(this::simple);
         return this;
     }
 
-    /** Bytes that are encoded already. */
+    /** Appends bytes that are already encoded. */
     public Reply raw(Bytes bytes) {
         reserve(bytes.size() + 2);
         bytes.copyTo(buffer, size);

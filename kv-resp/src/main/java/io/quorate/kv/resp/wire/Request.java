@@ -31,12 +31,12 @@ public record Request(List<Bytes> parts) {
         return Text.of(get(index));
     }
 
-    /** A name or an option, in lower case. */
+    /** A part in lower case, for matching a command name or an option. */
     public String word(int index) {
         return Text.lowerCase(get(index));
     }
 
-    /** The beginning of a part, for an error. */
+    /** The start of a part, for quoting in an error message. */
     public String excerpt(int index) {
         return Text.of(get(index).slice(0, Math.min(get(index).size(), QUOTED_BYTES_MAX)));
     }
@@ -45,7 +45,10 @@ public record Request(List<Bytes> parts) {
         return Text.requireInteger(get(index));
     }
 
-    /** An integer within inclusive bounds; anything else throws {@code error}. */
+    /**
+     * Parses an integer within inclusive bounds; anything else throws a {@link RespError} with the
+     * given message.
+     */
     public long integer(int index, long min, long max, String error) {
         OptionalLong value = Text.integer(get(index));
         if (value.isEmpty() || value.getAsLong() < min || value.getAsLong() > max) {
@@ -54,7 +57,7 @@ public record Request(List<Bytes> parts) {
         return value.getAsLong();
     }
 
-    /** The size of the parts, each with its length. */
+    /** The encoded size of the parts, each with a four-byte length. */
     public int bytes() {
         int bytes = 0;
         for (Bytes part : parts) {

@@ -9,15 +9,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the requests of one connection from bytes that arrive in any pieces. It allocates for the
- * bytes that have arrived, never for those that are only announced.
+ * Decodes the requests of one connection, however their bytes are split into reads. It allocates
+ * memory only for bytes that have arrived, never for a length that is merely announced.
  */
 public final class RequestDecoder {
 
     private static final int LINE_BYTES_MAX = 64 << 10;
 
     /**
-     * A request with strings up to this size is refused alone; a larger one ends its connection.
+     * An oversized request whose strings are within this size is skipped and refused; a longer
+     * string closes the connection.
      */
     private static final int SKIPPED_BYTES_MAX = 512 << 20;
 
@@ -31,19 +32,22 @@ public final class RequestDecoder {
     private long requestBytes;
     private boolean skippedWatch;
 
-    /** What is left of the present string and its line end; {@link #NONE} before its length. */
+    /**
+     * The remaining bytes of the current string and its CRLF; {@link #NONE} until its length has
+     * been read.
+     */
     private int bytesLeft = NONE;
 
     public RequestDecoder(int requestBytesMax) {
         this.requestBytesMax = requestBytesMax;
     }
 
-    /** The parts that have arrived of an incomplete request. */
+    /** The number of buffered parts of an incomplete request. */
     public int heldParts() {
         return parts.size();
     }
 
-    /** The size of these parts, at most. */
+    /** An upper bound on the size of the buffered parts. */
     public long heldBytes() {
         return parts.isEmpty() ? 0 : requestBytes - Math.max(0, bytesLeft);
     }

@@ -17,7 +17,7 @@ public final class RespError extends RuntimeException {
         return new RespError("ERR wrong number of arguments for '" + command + "' command");
     }
 
-    /** A size is above the limit that a setting of the server gives. */
+    /** The error for a size that exceeds the limit of a server setting. */
     public static RespError tooLarge(String what, long bytesMax, String setting) {
         return new RespError(
                 "ERR "

@@ -5,7 +5,10 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.quorate.api.Bytes;
 import java.util.OptionalLong;
 
-/** Bytes as text, one character for each, so that no byte is lost. */
+/**
+ * Converts between bytes and strings with one character per byte (ISO 8859-1), so that no byte is
+ * lost.
+ */
 public final class Text {
 
     private static final int INTEGER_LETTERS_MAX = 20;
@@ -20,7 +23,7 @@ public final class Text {
         return Bytes.wrap(text.getBytes(ISO_8859_1));
     }
 
-    /** Changes only the letters of ASCII. */
+    /** Converts to a lower-case string, changing only ASCII letters. */
     public static String lowerCase(Bytes bytes) {
         byte[] letters = bytes.toByteArray();
         for (int i = 0; i < letters.length; i++) {
@@ -31,7 +34,10 @@ public final class Text {
         return new String(letters, ISO_8859_1);
     }
 
-    /** A decimal integer without plus sign, spaces or leading zeros; empty for anything else. */
+    /**
+     * Parses a decimal integer without a plus sign, spaces or leading zeros; empty for anything
+     * else.
+     */
     public static OptionalLong integer(Bytes bytes) {
         if (bytes.size() > INTEGER_LETTERS_MAX) {
             return OptionalLong.empty();
@@ -47,7 +53,7 @@ public final class Text {
         }
     }
 
-    /** The same, but throws a {@link RespError} for anything else. */
+    /** Like {@link #integer}, but throws a {@link RespError} for invalid input. */
     public static long requireInteger(Bytes bytes) {
         return integer(bytes)
                 .orElseThrow(() -> new RespError("ERR value is not an integer or out of range"));

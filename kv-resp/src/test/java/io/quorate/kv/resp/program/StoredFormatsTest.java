@@ -38,7 +38,8 @@ class StoredFormatsTest {
     void entryRoundTrips(
             @ForAll byte[] key, @ForAll byte[] value, @ForAll long version, @ForAll long deadline) {
         Entry entry = new Entry(Bytes.wrap(key), Bytes.wrap(value), version, deadline);
-        Keyspace.Item item = new Keyspace.Item(Entry.place(entry.key()), entry.encode(), deadline);
+        Keyspace.Item item =
+                new Keyspace.Item(Entry.storageKey(entry.key()), entry.encode(), deadline);
         assertThat(Entry.decode(item)).isEqualTo(entry);
         assertThat(entry.storedBytes()).isEqualTo(item.key().size() + item.value().size());
     }
@@ -48,7 +49,7 @@ class StoredFormatsTest {
         Bytes a = Bytes.wrap(first);
         Bytes b = Bytes.wrap(second);
         int byHash = Long.compare(Entry.hashOf(a), Entry.hashOf(b));
-        assertThat(Integer.signum(Entry.place(a).compareTo(Entry.place(b))))
+        assertThat(Integer.signum(Entry.storageKey(a).compareTo(Entry.storageKey(b))))
                 .isEqualTo(Integer.signum(byHash == 0 ? a.compareTo(b) : byHash));
     }
 

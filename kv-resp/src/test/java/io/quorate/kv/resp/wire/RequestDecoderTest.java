@@ -17,13 +17,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class RequestDecoderTest {
 
-    private static List<String> decode(String input, int pieceBytes) {
+    private static List<String> decode(String input, int chunkBytes) {
         RequestDecoder decoder = new RequestDecoder(40);
         ByteBuf in = Unpooled.buffer();
         List<String> requests = new ArrayList<>();
-        for (int at = 0; at < input.length(); at += pieceBytes) {
+        for (int at = 0; at < input.length(); at += chunkBytes) {
             in.writeCharSequence(
-                    input.substring(at, Math.min(input.length(), at + pieceBytes)), ISO_8859_1);
+                    input.substring(at, Math.min(input.length(), at + chunkBytes)), ISO_8859_1);
             Stream.generate(() -> next(decoder, in))
                     .takeWhile(Objects::nonNull)
                     .forEach(requests::add);
@@ -43,7 +43,7 @@ class RequestDecoderTest {
     }
 
     @Test
-    void readsTheSameRequestsFromAnyPieces() {
+    void readsTheSameRequestsFromAnyChunks() {
         String input =
                 "*2\r\n$3\r\na\r\n\r\n$0\r\n\r\n*0\r\n*-1\r\n\r\n"
                         + "*2\r\n$42\r\n"
@@ -79,7 +79,7 @@ class RequestDecoderTest {
     }
 
     @Test
-    void anErrorCannotSmuggleAFurtherReply() {
+    void anErrorCannotSmuggleASecondReply() {
         assertThat(Text.of(Reply.of(new RespError("ERR a\r\n+OK")))).isEqualTo("-ERR a  +OK\r\n");
     }
 }

@@ -20,73 +20,79 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parts of a scan, which may come from several nodes. Guarded by itself; the lock is not held
- * during calls of nodes or the user.
+ * Fetches and buffers the pages of a {@link KvScan}, which may come from several nodes. The state
+ * is guarded by {@code this}; the lock is never held while calling a connection or the user.
  *
- * <p>It has at most one stream at a time. If that fails, it requests {@link #rest} from another
- * node.
+ * <p>At most one stream is open at a time. If it fails, the remaining range is requested from
+ * another node.
  */
-final class ScanParts {
+final class ScanPages {
 
-    /** The most parts that are requested or received, and not taken. */
-    private static final int PARTS_MAX = 2;
+    /** The maximum number of pages that are requested or buffered. */
+    private static final int PAGES_MAX = 2;
 
-    private static final long PATIENCE_NANOS_MIN = TimeUnit.SECONDS.toNanos(1);
-    private static final long PATIENCE_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
+    private static final long SILENCE_NANOS_MIN = TimeUnit.SECONDS.toNanos(1);
+    private static final long SILENCE_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
     private static final long CHECK_MILLIS_MIN = 50;
 
     private final Calls calls;
     private final ReadMode mode;
-    private final long patienceNanos;
-    private final ArrayDeque<RangeReply> parts = new ArrayDeque<>();
+    private final long silenceTimeoutNanos;
+    private final ArrayDeque<RangeReply> pages = new ArrayDeque<>();
 
-    /** The request for the parts that have not come yet. */
+    /** The request for the pages that have not arrived yet. */
     private RangeRequest rest;
 
-    /** Whether all parts have come. */
+    /** Whether the last page has arrived. */
     private boolean complete;
 
     private boolean hasMore;
 
-    /** Whether any part has come. */
-    private boolean hasBrought;
+    /** Whether any page has arrived. */
+    private boolean receivedPage;
 
     /** The number of streams that have failed since the last page arrived. */
     private int failedAttempts;
 
-    /** The entries that the user waits for; null if it does not. */
-    private @Nullable CompletableFuture<List<KvEntry>> asked;
+    /** The future that the user is waiting for; null if the user is not waiting. */
+    private @Nullable CompletableFuture<List<KvEntry>> pending;
 
     private @Nullable ScanStream stream;
     private @Nullable RuntimeException failure;
 
-    /** Whether a node is being looked for. */
-    private boolean reaching;
+    /** Whether a new stream is being opened. */
+    private boolean opening;
 
-    /** Whether a check for the node's silence is scheduled. */
-    private boolean watching;
+    /** Whether a silence check is scheduled. */
+    private boolean checkScheduled;
 
-    /** Since when the user waits; if it does not, when a node was last looked for. */
+    /**
+     * The start of the timeout: when the user began to wait, or else when the last attempt to open
+     * a stream began.
+     */
     private long waitingSinceNanos;
 
-    /** Since when the node has been silent while the user waits. */
+    /** The start of the current node's silence, counted only while the user is waiting. */
     private long silentSinceNanos;
 
     /**
-     * Makes no call yet.
+     * Creates the scan's state; no call is made yet.
      *
-     * @param patienceNanos how long a node may be silent before another one is asked
+     * @param silenceTimeoutNanos how long a node may be silent before the scan moves to another
      */
-    ScanParts(Calls calls, RangeRequest request, ReadMode mode, long patienceNanos) {
+    ScanPages(Calls calls, RangeRequest request, ReadMode mode, long silenceTimeoutNanos) {
         this.calls = calls;
         this.rest = request;
         this.mode = mode;
-        this.patienceNanos = patienceNanos;
+        this.silenceTimeoutNanos = silenceTimeoutNanos;
     }
 
-    /** How long a node may be silent, so that another one can be asked within the timeout. */
-    static long patienceNanos(long timeoutNanos) {
-        return Math.max(PATIENCE_NANOS_MIN, Math.min(PATIENCE_NANOS_MAX, timeoutNanos / 2));
+    /**
+     * The default silence timeout, which leaves time to try another node within the client's
+     * timeout.
+     */
+    static long silenceTimeoutNanos(long timeoutNanos) {
+        return Math.max(SILENCE_NANOS_MIN, Math.min(SILENCE_NANOS_MAX, timeoutNanos / 2));
     }
 
     /** See {@link KvScan#next}. */
@@ -94,12 +100,12 @@ final class ScanParts {
         CompletableFuture<List<KvEntry>> next;
         ScanStream current = null;
         synchronized (this) {
-            if (asked != null) {
-                throw new IllegalStateException("the entries before are still on the way");
+            if (pending != null) {
+                throw new IllegalStateException("the previous call of next() has not completed");
             }
-            RangeReply part = parts.poll();
-            if (part != null) {
-                next = CompletableFuture.completedFuture(Requests.entries(part));
+            RangeReply page = pages.poll();
+            if (page != null) {
+                next = CompletableFuture.completedFuture(Requests.entries(page));
                 current = stream;
             } else if (failure != null) {
                 return CompletableFuture.failedFuture(failure);
@@ -107,46 +113,49 @@ final class ScanParts {
                 return CompletableFuture.completedFuture(List.of());
             } else {
                 next = new CompletableFuture<>();
-                asked = next;
+                pending = next;
                 waitingSinceNanos = System.nanoTime();
                 silentSinceNanos = waitingSinceNanos;
             }
         }
-        // Not under the lock, which the thread that brings a part takes.
+        // Outside the lock, which the network thread takes to deliver a page.
         if (current != null) {
-            current.askForMore();
+            current.requestPage();
         }
-        goOn();
-        watchSilence();
+        ensureStream();
+        scheduleSilenceCheck();
         return next;
     }
 
-    /** The version of all entries; absent as long as none have come. */
+    /** See {@link KvScan#version}. */
     synchronized OptionalLong version() {
         return rest.hasVersion() ? OptionalLong.of(rest.getVersion()) : OptionalLong.empty();
     }
 
-    /** Whether the range holds more entries than its limit allows; known when all have come. */
+    /** See {@link KvScan#hasMore}. */
     synchronized boolean hasMore() {
         return hasMore;
     }
 
-    /** Finds a node, unless there is one. */
-    private void goOn() {
+    /** Opens a stream, unless one is open or being opened, or the scan is over. */
+    private void ensureStream() {
         synchronized (this) {
-            if (stream != null || reaching || complete || failure != null) {
+            if (stream != null || opening || complete || failure != null) {
                 return;
             }
-            reaching = true;
-            if (asked == null) {
+            opening = true;
+            if (pending == null) {
                 waitingSinceNanos = System.nanoTime();
             }
         }
-        reach();
+        findNode();
     }
 
-    /** Finds a node that serves, and the version if there is none yet; then opens the stream. */
-    private void reach() {
+    /**
+     * Requests a read version, which also finds a node that can serve the scan, and then opens the
+     * stream at that node.
+     */
+    private void findNode() {
         ReadVersionRequest request =
                 ReadVersionRequest.newBuilder().setFreshness(freshness(mode)).build();
         long since = waitingSince();
@@ -178,7 +187,7 @@ final class ScanParts {
         RangeRequest request;
         int free;
         synchronized (this) {
-            reaching = false;
+            opening = false;
             if (failure != null) {
                 return;
             }
@@ -188,39 +197,39 @@ final class ScanParts {
             rest = rest.toBuilder().setFreshness(freshness(mode)).build();
             request = rest;
             stream = opened;
-            free = Math.max(1, PARTS_MAX - parts.size());
+            free = Math.max(1, PAGES_MAX - pages.size());
             silentSinceNanos = System.nanoTime();
         }
-        opened.follow(
+        opened.attach(
                 calls.connection(endpoint).open(KvMethod.RANGE_STREAM, request, free, opened));
     }
 
-    void take(ScanStream from, RangeReply part) {
+    void onPage(ScanStream from, RangeReply page) {
         CompletableFuture<List<KvEntry>> waiting = null;
         synchronized (this) {
             if (stream != from) {
                 return;
             }
-            Optional<RangeRequest> next = KvMethod.RANGE_STREAM.next(rest, part);
+            Optional<RangeRequest> next = KvMethod.RANGE_STREAM.next(rest, page);
             rest = next.orElse(rest);
             complete = next.isEmpty();
-            hasMore = complete && part.getHasMore();
-            hasBrought = true;
+            hasMore = complete && page.getHasMore();
+            receivedPage = true;
             failedAttempts = 0;
-            if (asked != null && (complete || part.getEntriesCount() > 0)) {
-                waiting = asked;
-                asked = null;
-            } else if (part.getEntriesCount() > 0) {
-                parts.add(part);
+            if (pending != null && (complete || page.getEntriesCount() > 0)) {
+                waiting = pending;
+                pending = null;
+            } else if (page.getEntriesCount() > 0) {
+                pages.add(page);
             }
         }
         if (waiting != null) {
-            from.askForMore();
-            waiting.complete(Requests.entries(part));
+            from.requestPage();
+            waiting.complete(Requests.entries(page));
         }
     }
 
-    void failed(ScanStream from, KvFailure problem) {
+    void onStreamFailed(ScanStream from, KvFailure problem) {
         synchronized (this) {
             if (stream != from) {
                 return;
@@ -229,7 +238,7 @@ final class ScanParts {
             if (complete || failure != null) {
                 return;
             }
-            reaching = true;
+            opening = true;
         }
         if (calls.followsLeader()) {
             calls.routes().avoid(from.endpoint());
@@ -238,22 +247,23 @@ final class ScanParts {
     }
 
     /**
-     * Continues from the same place, unless the error is final or the user has waited for too long.
-     * If the user does not wait, it continues when the user asks for more.
+     * Resumes the scan after a backoff, unless the error is permanent, or the timeout or the
+     * attempt limit is reached. If the user is not waiting, the scan resumes at the next call of
+     * {@link #next} instead.
      *
-     * @param isTried whether nodes were tried for as long as the user waits
+     * @param timedOut whether the failed call has already used up the user's timeout
      */
-    private void retry(KvClientException error, boolean isTried) {
+    private void retry(KvClientException error, boolean timedOut) {
         boolean ends = isFinal(error) || !calls.followsLeader();
         Backoff backoff = calls.backoff(RetryPolicy.Operation.SCAN);
         long delayMillis;
         synchronized (this) {
-            if (!ends && asked == null) {
-                reaching = false;
+            if (!ends && pending == null) {
+                opening = false;
                 return;
             }
             failedAttempts++;
-            ends |= isTried || isLate() || !backoff.allowsRetry(failedAttempts);
+            ends |= timedOut || isTimedOut() || !backoff.allowsRetry(failedAttempts);
             long nanosLeft = waitingSinceNanos + calls.timeoutNanos() - System.nanoTime();
             delayMillis =
                     Math.min(
@@ -268,34 +278,37 @@ final class ScanParts {
                 .whenComplete(
                         (over, closed) -> {
                             if (closed == null) {
-                                reach();
+                                findNode();
                             } else {
                                 end(error(closed));
                             }
                         });
     }
 
-    /** Another node may not have reached the version yet that the last one has brought parts of. */
+    /**
+     * Whether an error is permanent. {@code VERSION_AHEAD} is not, once a page has arrived: the
+     * version exists, and this node has merely not applied it yet.
+     */
     private synchronized boolean isFinal(KvClientException error) {
-        return error.isFinal() && !(hasBrought && error.code().equals(KvErrorCode.VERSION_AHEAD));
+        return error.isFinal() && !(receivedPage && error.code().equals(KvErrorCode.VERSION_AHEAD));
     }
 
-    private boolean isLate() {
+    private boolean isTimedOut() {
         return System.nanoTime() - waitingSinceNanos >= calls.timeoutNanos();
     }
 
-    /** Checks for silence as long as the user waits. */
-    private void watchSilence() {
+    /** Schedules silence checks for as long as the user is waiting. */
+    private void scheduleSilenceCheck() {
         long pauseNanos;
         synchronized (this) {
-            if (watching || asked == null) {
+            if (checkScheduled || pending == null) {
                 return;
             }
-            watching = true;
+            checkScheduled = true;
             long now = System.nanoTime();
             pauseNanos =
                     Math.min(
-                            silentSinceNanos + patienceNanos - now,
+                            silentSinceNanos + silenceTimeoutNanos - now,
                             waitingSinceNanos + calls.timeoutNanos() - now);
         }
         long pauseMillis = TimeUnit.NANOSECONDS.toMillis(pauseNanos) + 1;
@@ -303,42 +316,44 @@ final class ScanParts {
                 .whenComplete(
                         (over, closed) -> {
                             synchronized (this) {
-                                watching = false;
+                                checkScheduled = false;
                             }
                             if (closed == null) {
-                                leaveIfSilent();
-                                watchSilence();
+                                cancelIfSilent();
+                                scheduleSilenceCheck();
                             } else {
                                 end(error(closed));
                             }
                         });
     }
 
-    /** Abandons a node that is silent while the user waits. */
-    private void leaveIfSilent() {
+    /** Cancels the stream of a node that has been silent too long while the user is waiting. */
+    private void cancelIfSilent() {
         ScanStream current;
         synchronized (this) {
-            boolean isSilent = System.nanoTime() - silentSinceNanos >= patienceNanos;
-            current = asked != null && (isSilent || isLate()) ? stream : null;
+            boolean isSilent = System.nanoTime() - silentSinceNanos >= silenceTimeoutNanos;
+            current = pending != null && (isSilent || isTimedOut()) ? stream : null;
         }
         if (current != null) {
-            failed(current, KvFailure.silence(KvErrorCode.UNAVAILABLE, "it says nothing", false));
+            onStreamFailed(
+                    current,
+                    KvFailure.silence(KvErrorCode.UNAVAILABLE, "its stream has stalled", false));
             current.cancel();
         }
     }
 
-    /** Ends the scan: the user gets {@code why} and no more parts. */
+    /** Fails the scan with {@code why}, and discards the buffered pages. */
     void end(RuntimeException why) {
         CompletableFuture<List<KvEntry>> waiting;
         ScanStream current;
         synchronized (this) {
-            if (failure != null || (complete && parts.isEmpty())) {
+            if (failure != null || (complete && pages.isEmpty())) {
                 return;
             }
             failure = why;
-            parts.clear();
-            waiting = asked;
-            asked = null;
+            pages.clear();
+            waiting = pending;
+            pending = null;
             current = stream;
             stream = null;
         }

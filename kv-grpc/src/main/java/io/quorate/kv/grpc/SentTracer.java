@@ -5,11 +5,11 @@ import io.grpc.ClientStreamTracer;
 import io.grpc.Metadata;
 
 /**
- * Notes whether a request may reach the node: only then can it have an effect. It counts as sent
- * once the call has a connection: from then on it waits in buffers that cannot be emptied, and no
- * event reports when it leaves them.
+ * Records whether a request may have reached the node, and so may take effect. A request counts as
+ * sent once the call has a connection: it then sits in buffers from which it cannot be withdrawn,
+ * and gRPC does not report when it leaves them.
  */
-final class SentMark extends ClientStreamTracer.Factory {
+final class SentTracer extends ClientStreamTracer.Factory {
 
     private volatile boolean sent;
 

@@ -9,20 +9,20 @@ import java.util.Locale;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-class ManualEntryTest {
+class CommandDocTest {
 
     @Test
     void everyCommandHasAnEntryAndEveryEntryACommand() {
         Set<String> names = Commands.TABLE.names();
         Commands.TABLE.names().forEach(name -> names.add(name.replaceAll("\\|.*", "")));
-        assertThat(ManualEntry.ALL.keySet()).containsExactlyElementsOf(names);
+        assertThat(CommandDoc.ALL.keySet()).containsExactlyElementsOf(names);
     }
 
     @Test
     void theManualNamesEveryCommand() throws IOException {
         assertThat(Files.readString(Path.of("../docs/RESP.md")).split("\\W+", -1))
                 .containsAll(
-                        ManualEntry.topLevel().stream()
+                        CommandDoc.topLevel().stream()
                                 .map(entry -> entry.name().toUpperCase(Locale.ROOT))
                                 .toList());
     }

@@ -13,11 +13,12 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The documentation of a command, from {@code commands.txt}. */
-record ManualEntry(
+record CommandDoc(
         String name, String group, String since, Keys keys, String syntax, String summary) {
 
     /**
-     * Where the keys are in a request; all 0 if it has none. The last one may be -1 for the end.
+     * The positions of the keys in a request; all 0 if it has none. {@code last} is -1 if the keys
+     * continue to the end.
      */
     record Keys(int first, int last, int step) {
 
@@ -30,11 +31,11 @@ record ManualEntry(
         }
     }
 
-    /** By name, in the order of the alphabet. */
-    static final Map<String, ManualEntry> ALL = load();
+    /** All entries, sorted by name. */
+    static final Map<String, CommandDoc> ALL = load();
 
-    private static Map<String, ManualEntry> load() {
-        Map<String, ManualEntry> entries = new TreeMap<>();
+    private static Map<String, CommandDoc> load() {
+        Map<String, CommandDoc> entries = new TreeMap<>();
         String group = "";
         for (String line : text().lines().toList()) {
             if (line.startsWith("[")) {
@@ -43,7 +44,7 @@ record ManualEntry(
                 String[] fields = line.split("; *", -1);
                 entries.put(
                         fields[0],
-                        new ManualEntry(
+                        new CommandDoc(
                                 fields[0],
                                 group,
                                 fields[1],
@@ -56,18 +57,18 @@ record ManualEntry(
     }
 
     private static String text() {
-        try (InputStream in = ManualEntry.class.getResourceAsStream("commands.txt")) {
+        try (InputStream in = CommandDoc.class.getResourceAsStream("commands.txt")) {
             return new String(Objects.requireNonNull(in).readAllBytes(), UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    static List<ManualEntry> topLevel() {
+    static List<CommandDoc> topLevel() {
         return ALL.values().stream().filter(entry -> !entry.name.contains("|")).toList();
     }
 
-    static List<ManualEntry> subcommandsOf(String container) {
+    static List<CommandDoc> subcommandsOf(String container) {
         String prefix = container + "|";
         return ALL.values().stream().filter(entry -> entry.name.startsWith(prefix)).toList();
     }

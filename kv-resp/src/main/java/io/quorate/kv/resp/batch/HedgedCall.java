@@ -15,18 +15,19 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Repeats a call until it has an answer, or the time is over. An attempt that stays silent is
- * joined by another, since its leader may hang; the first answer counts.
+ * Retries a program call until it succeeds, fails permanently or times out. If an attempt gets no
+ * response, its leader may be hanging, so a hedged attempt is started beside it; the first reply
+ * counts.
  *
  * <p>A write fails with an unknown outcome unless every attempt was refused.
  */
-final class Retry<A> {
+final class HedgedCall<A> {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
-    private static final long FIRST_SILENCE_MILLIS = 500;
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final long HEDGE_DELAY_MILLIS = 500;
     private static final Backoff BACKOFF = Backoff.fixed(Duration.ofMillis(20));
 
-    private static final Set<String> LASTING =
+    private static final Set<String> PERMANENT =
             Set.of(
                     KvErrorCode.SESSION_EXPIRED,
                     KvErrorCode.SEQUENCE_ERROR,
@@ -36,7 +37,7 @@ final class Retry<A> {
                     KvErrorCode.CORRUPT,
                     KvErrorCode.INTERNAL);
 
-    private static final ErrorDetail SILENCE =
+    private static final ErrorDetail NO_RESPONSE =
             ErrorDetail.newBuilder()
                     .setCode(KvErrorCode.TIMEOUT)
                     .setMessage("no majority has answered")
@@ -45,44 +46,47 @@ final class Retry<A> {
     private final EventExecutor loop;
     private final Supplier<CompletionStage<A>> call;
     private final boolean writes;
-    private final long silenceMillis;
+    private final long hedgeDelayMillis;
     private final long deadlineNanos;
     private final CompletableFuture<A> outcome = new CompletableFuture<>();
     private Future<?> timer = CompletableFuture.completedFuture(null);
-    private ErrorDetail lastFailure = SILENCE;
+    private ErrorDetail lastFailure = NO_RESPONSE;
     private int unanswered;
     private int failedAttempts;
     private boolean anyUnknown;
 
-    private Retry(
+    private HedgedCall(
             EventExecutor loop,
             Supplier<CompletionStage<A>> call,
             boolean writes,
-            long silenceMillis) {
+            long hedgeDelayMillis) {
         this.loop = loop;
         this.call = call;
         this.writes = writes;
-        this.silenceMillis = silenceMillis;
-        this.deadlineNanos = loop.ticker().nanoTime() + PATIENCE.toNanos();
+        this.hedgeDelayMillis = hedgeDelayMillis;
+        this.deadlineNanos = loop.ticker().nanoTime() + TIMEOUT.toNanos();
     }
 
-    /** A call that changes no data of clients. */
-    static <A> CompletionStage<A> harmless(EventExecutor loop, Supplier<CompletionStage<A>> call) {
-        return new Retry<>(loop, call, false, FIRST_SILENCE_MILLIS).start();
+    /** Runs a call that changes no user data, so its outcome is never unknown. */
+    static <A> CompletionStage<A> readOnly(EventExecutor loop, Supplier<CompletionStage<A>> call) {
+        return new HedgedCall<>(loop, call, false, HEDGE_DELAY_MILLIS).start();
     }
 
-    /** A read that may take long. A second attempt beside it would only slow it down. */
+    /**
+     * Runs a read that may take long. It is not hedged, since a second attempt would only slow it
+     * down.
+     */
     static <A> CompletionStage<A> slow(EventExecutor loop, Supplier<CompletionStage<A>> call) {
-        return new Retry<>(loop, call, false, PATIENCE.toMillis()).start();
+        return new HedgedCall<>(loop, call, false, TIMEOUT.toMillis()).start();
     }
 
-    /** A call with the mark of a session. */
+    /** Runs a write that carries a session id and a sequence number. */
     static <A> CompletionStage<A> write(EventExecutor loop, Supplier<CompletionStage<A>> call) {
-        return new Retry<>(loop, call, true, FIRST_SILENCE_MILLIS).start();
+        return new HedgedCall<>(loop, call, true, HEDGE_DELAY_MILLIS).start();
     }
 
     static boolean isTransient(ErrorDetail why) {
-        return !why.getCode().startsWith(KvErrorCode.INVALID) && !LASTING.contains(why.getCode());
+        return !why.getCode().startsWith(KvErrorCode.INVALID) && !PERMANENT.contains(why.getCode());
     }
 
     private CompletionStage<A> start() {
@@ -96,15 +100,15 @@ final class Retry<A> {
                     lastFailure.toBuilder()
                             .setMessage(
                                     "gave up after "
-                                            + PATIENCE.toSeconds()
+                                            + TIMEOUT.toSeconds()
                                             + " s: "
                                             + lastFailure.getMessage()
                                             + "; see 'quorate status'"));
             return;
         }
         unanswered++;
-        attemptAfter(silenceMillis * unanswered);
-        call.get().whenCompleteAsync(this::answered, loop);
+        attemptAfter(hedgeDelayMillis * unanswered);
+        call.get().whenCompleteAsync(this::onResponse, loop);
     }
 
     private void attemptAfter(long millis) {
@@ -112,36 +116,38 @@ final class Retry<A> {
         timer = loop.schedule(this::attempt, millis, TimeUnit.MILLISECONDS);
     }
 
-    private void answered(A reply, @Nullable Throwable failure) {
+    private void onResponse(A reply, @Nullable Throwable failure) {
         unanswered--;
         if (failure == null) {
             timer.cancel(false);
             outcome.complete(reply);
         } else if (!outcome.isDone()) {
-            failed(KvFailure.of(failure).detail());
+            onFailure(KvFailure.of(failure).detail());
         }
     }
 
-    private void failed(ErrorDetail why) {
+    private void onFailure(ErrorDetail why) {
         lastFailure = why;
         anyUnknown |= why.getOutcomeUnknown() || why.getCode().equals(KvErrorCode.INTERNAL);
         if (isTransient(why)) {
             attemptAfter(BACKOFF.delayMillis(++failedAttempts));
-        } else if (!isInDoubt()) {
+        } else if (!isOutcomeUnknown()) {
             fail(why.toBuilder());
         } else if (!anyUnknown) {
-            // The open attempts decide; further ones would keep the doubt alive.
+            // Waits for the attempts in flight. Starting more would only keep the outcome unknown
+            // for longer.
             attemptAfter(
                     TimeUnit.NANOSECONDS.toMillis(deadlineNanos - loop.ticker().nanoTime()) + 1);
         }
     }
 
-    private boolean isInDoubt() {
+    private boolean isOutcomeUnknown() {
         return writes && (anyUnknown || unanswered > 0);
     }
 
     private void fail(ErrorDetail.Builder why) {
         timer.cancel(false);
-        outcome.completeExceptionally(KvFailure.answer(why.setOutcomeUnknown(isInDoubt()).build()));
+        outcome.completeExceptionally(
+                KvFailure.answer(why.setOutcomeUnknown(isOutcomeUnknown()).build()));
     }
 }

@@ -5,23 +5,23 @@ import io.quorate.kv.protocol.KvNode;
 import io.quorate.kv.resp.program.Access;
 
 /**
- * The lanes of one event loop. Writes, reads and searches of different connections do not wait for
- * each other.
+ * The batchers of one event loop, one for each kind of {@link Access}. So the writes, reads and
+ * searches of different connections do not wait for each other.
  */
-public final class Lanes {
+public final class Batchers {
 
     private static final int BATCH_BYTES_MAX = 512 << 10;
 
-    private final Lane writes;
-    private final Lane reads;
-    private final Lane searches;
+    private final Batcher writes;
+    private final Batcher reads;
+    private final Batcher searches;
 
-    public Lanes(KvNode node, EventExecutor loop) {
+    public Batchers(KvNode node, EventExecutor loop) {
         int bytesMax = Math.min(BATCH_BYTES_MAX, node.limits().commandBytesMax() / 2);
         ProgramCalls calls = new ProgramCalls(node.service(), loop);
-        this.writes = new Lane(loop, Access.WRITE, bytesMax, calls::write);
-        this.reads = new Lane(loop, Access.READ, bytesMax, calls::query);
-        this.searches = new Lane(loop, Access.SEARCH, bytesMax, calls::search);
+        this.writes = new Batcher(loop, Access.WRITE, bytesMax, calls::write);
+        this.reads = new Batcher(loop, Access.READ, bytesMax, calls::query);
+        this.searches = new Batcher(loop, Access.SEARCH, bytesMax, calls::search);
     }
 
     void enter(Pipeline pipeline, Access access) {
@@ -31,7 +31,7 @@ public final class Lanes {
         searches.stopExpecting(pipeline);
     }
 
-    private Lane of(Access access) {
+    private Batcher of(Access access) {
         return switch (access) {
             case READ -> reads;
             case SEARCH -> searches;

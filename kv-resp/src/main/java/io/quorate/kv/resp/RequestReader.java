@@ -12,10 +12,10 @@ import io.quorate.kv.resp.wire.RequestDecoder;
 import io.quorate.kv.resp.wire.RespError;
 import org.jspecify.annotations.Nullable;
 
-/** The bytes that a client has sent, until they are jobs. */
-final class Input {
+/** Buffers the bytes that a client has sent, and decodes them into {@link Job}s. */
+final class RequestReader {
 
-    /** The approximate size of the objects around one part of a request. */
+    /** The approximate object overhead of one part of a request. */
     private static final int PART_BYTES = 48;
 
     private final Client client;
@@ -24,7 +24,7 @@ final class Input {
     private boolean exhausted = true;
     private boolean authenticated;
 
-    Input(Client client) {
+    RequestReader(Client client) {
         this.client = client;
         this.decoder = new RequestDecoder(client.server().node().limits().commandBytesMax());
     }
@@ -36,18 +36,18 @@ final class Input {
         exhausted = false;
     }
 
-    /** Whether it has no complete request. */
+    /** Whether the buffer holds no complete request. */
     boolean isExhausted() {
         return exhausted;
     }
 
-    /** Whether the client was known at its last request. */
+    /** Whether the client was authenticated at its last request. */
     boolean wasAuthenticated() {
         return authenticated;
     }
 
     boolean wantsMore() {
-        return exhausted || bytes.readableBytes() < Buffers.SMALL_BYTES;
+        return exhausted || bytes.readableBytes() < BufferLimits.SMALL_BYTES;
     }
 
     long heldBytes() {
@@ -56,14 +56,14 @@ final class Input {
                 + (long) PART_BYTES * decoder.heldParts();
     }
 
-    /** Handles requests while a pipeline has room for them. */
+    /** Decodes requests and adds their jobs to the pipeline, until it is full. */
     void fill(Pipeline pipeline) {
         if (exhausted) {
             return;
         }
         client.beginRequests();
         int count = 0;
-        while (!exhausted && !client.isQuitting() && pipeline.hasRoom()) {
+        while (!exhausted && !client.isQuitting() && pipeline.hasCapacity()) {
             Job job = next();
             if (job != null) {
                 pipeline.add(job);

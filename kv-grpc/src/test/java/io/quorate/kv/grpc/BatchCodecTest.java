@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /** The hand-written codec of batches agrees with the code that Protobuf generates. */
 @PropertyDefaults(tries = 100)
-class BatchesTest {
+class BatchCodecTest {
 
     private static PingReply reply(int bytes) {
         return PingReply.newBuilder().setPayload(ByteString.copyFrom(new byte[bytes])).build();
@@ -44,12 +44,12 @@ class BatchesTest {
                     PingRequest.newBuilder().setPayload(ByteString.copyFrom(payload)).build();
             calls.add(new StreamedCall<>(KvMethod.PING, request, TimeUnit.HOURS.toNanos(1)));
         }
-        List<Call> parsed = CallBatch.parseFrom(Batches.write(calls)).getCallsList();
+        List<Call> parsed = CallBatch.parseFrom(BatchCodec.write(calls)).getCallsList();
         assertThat(parsed).hasSameSizeAs(calls);
         for (int i = 0; i < parsed.size(); i++) {
             assertThat(parsed.get(i).getMethod()).isEqualTo("Ping");
             assertThat(parsed.get(i).getTimeoutMillis()).isBetween(3_000_000L, 3_600_001L);
-            assertThat(Batches.parse(KvMethod.PING.request(), parsed.get(i).getRequest()))
+            assertThat(BatchCodec.parse(KvMethod.PING.request(), parsed.get(i).getRequest()))
                     .isEqualTo(calls.get(i).request);
         }
     }
@@ -60,7 +60,7 @@ class BatchesTest {
             throws IOException {
         ErrorDetail failure = ErrorDetail.newBuilder().setCode("E" + code).build();
         byte[] batch =
-                Batches.write(
+                BatchCodec.write(
                         List.of(
                                 StreamedAnswer.reply(id, reply(bytes)),
                                 StreamedAnswer.failure(id, failure),
@@ -82,13 +82,13 @@ class BatchesTest {
 
     private static List<Answer> read(byte[] batch) throws IOException {
         List<Answer> answers = new ArrayList<>();
-        Batches.read(batch, in -> answers.add(Answer.parseFrom(in)), (tag, in) -> false);
+        BatchCodec.read(batch, in -> answers.add(Answer.parseFrom(in)), (tag, in) -> false);
         return answers;
     }
 
     @Property(seed = "1")
     void refusesABatchThatEndsWithinAnItem(@ForAll @IntRange(min = 1, max = 100) int kept) {
-        byte[] batch = Batches.write(List.of(StreamedAnswer.reply(1, reply(100))));
+        byte[] batch = BatchCodec.write(List.of(StreamedAnswer.reply(1, reply(100))));
         assertThatThrownBy(() -> read(Arrays.copyOf(batch, kept))).isInstanceOf(IOException.class);
     }
 
@@ -100,9 +100,9 @@ class BatchesTest {
         Queue<StreamedAnswer> queue = new ArrayDeque<>(all);
         List<StreamedAnswer> gathered = new ArrayList<>();
         while (!queue.isEmpty()) {
-            List<StreamedAnswer> batch = Batches.gather(queue);
+            List<StreamedAnswer> batch = BatchCodec.gather(queue);
             assertThat(batch).isNotEmpty();
-            assertThat(batch.size() == 1 || Batches.write(batch).length <= Batches.BYTES_MAX)
+            assertThat(batch.size() == 1 || BatchCodec.write(batch).length <= BatchCodec.BYTES_MAX)
                     .isTrue();
             gathered.addAll(batch);
         }
@@ -113,6 +113,6 @@ class BatchesTest {
     void gathersNoMoreItemsThanAReaderAccepts() throws IOException {
         Queue<StreamedAnswer> queue =
                 new ArrayDeque<>(Collections.nCopies(2_000, StreamedAnswer.alone(1)));
-        assertThat(read(Batches.write(Batches.gather(queue)))).hasSize(Batches.ITEMS_MAX);
+        assertThat(read(BatchCodec.write(BatchCodec.gather(queue)))).hasSize(BatchCodec.ITEMS_MAX);
     }
 }

@@ -21,34 +21,39 @@ import java.util.List;
 import java.util.Queue;
 
 /**
- * The messages of the stream that carries many calls. They are written and read by hand, in the
- * bytes that Protobuf defines for {@code CallBatch} and {@code AnswerBatch}: so the request or
- * reply within is written and parsed once, and its bytes stay where the batch was read to.
+ * Encodes and decodes {@code CallBatch} and {@code AnswerBatch}, the messages of the shared call
+ * stream. It produces Protobuf's wire format by hand, so that each nested request or reply is
+ * serialized and parsed only once, and its bytes are not copied out of the batch.
  */
-final class Batches {
+final class BatchCodec {
 
     static final String SERVICE = "quorate.kv.v1.KvCalls";
 
     static final MethodDescriptor<byte[], byte[]> STREAM =
-            MethodDescriptor.newBuilder(new Whole(), new Whole())
+            MethodDescriptor.newBuilder(new BytesMarshaller(), new BytesMarshaller())
                     .setType(MethodDescriptor.MethodType.BIDI_STREAMING)
                     .setFullMethodName(MethodDescriptor.generateFullMethodName(SERVICE, "Stream"))
                     .build();
 
     static final int ITEMS_MAX = 1_024;
 
-    /** Every node accepts requests of this size, whatever its limits are. */
+    /**
+     * The maximum size of a batch with several items. Every node accepts this size, whatever its
+     * limits are.
+     */
     static final int BYTES_MAX = 60 << 10;
 
-    /** The field of a batch that holds its calls or answers: the same for both. */
+    /**
+     * The number of the field that holds the calls or the answers; it is the same in both messages.
+     */
     private static final int ITEMS = CallBatch.CALLS_FIELD_NUMBER;
 
-    private Batches() {}
+    private BatchCodec() {}
 
-    /** A call or an answer on its way out. */
+    /** A call or an answer that can be written into a batch. */
     interface Item {
 
-        /** The size of its fields. */
+        /** The encoded size, without the item's own tag and length. */
         int bytes();
 
         void writeTo(CodedOutputStream out) throws IOException;
@@ -59,7 +64,10 @@ final class Batches {
         void read(CodedInputStream in) throws IOException;
     }
 
-    /** Takes a batch out of a queue, or all items if there are fewer. */
+    /**
+     * Removes as many items from a queue as fit into one batch; at least one, unless the queue is
+     * empty.
+     */
     static <T extends Item> List<T> gather(Queue<T> queue) {
         List<T> batch = new ArrayList<>();
         int bytes = 0;
@@ -104,11 +112,11 @@ final class Batches {
     /**
      * Reads a batch.
      *
-     * @param others reads fields other than calls and answers, if it knows them
-     * @throws IOException if the bytes are no batch, or one that is too long
+     * @param others reads the fields that are not calls or answers
+     * @throws IOException if the bytes are malformed, or hold too many items
      */
     static void read(byte[] batch, ItemReader items, FieldReader others) throws IOException {
-        CodedInputStream in = sharing(UnsafeByteOperations.unsafeWrap(batch));
+        CodedInputStream in = aliasingInput(UnsafeByteOperations.unsafeWrap(batch));
         int count = 0;
         for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
             if (WireFormat.getTagFieldNumber(tag) == ITEMS) {
@@ -124,31 +132,34 @@ final class Batches {
         }
     }
 
-    /** Reads a field, or returns false if it does not know it. */
+    /** Reads one field, or returns false if the field is unknown. */
     interface FieldReader {
         boolean read(int tag, CodedInputStream in) throws IOException;
     }
 
     /**
-     * Parses a message, whose fields share the bytes.
+     * Parses a message without copying: its {@code bytes} fields alias the input.
      *
-     * @param kind any message of its type
+     * @param kind any instance of the message type
      */
-    // The parser of a message parses messages of its type.
+    // A message's parser returns messages of the same type.
     @SuppressWarnings("unchecked")
     static <M extends Message> M parse(M kind, ByteString bytes) throws IOException {
-        return (M) kind.getParserForType().parseFrom(sharing(bytes));
+        return (M) kind.getParserForType().parseFrom(aliasingInput(bytes));
     }
 
-    private static CodedInputStream sharing(ByteString bytes) {
+    private static CodedInputStream aliasingInput(ByteString bytes) {
         CodedInputStream in = bytes.newCodedInput();
         in.enableAliasing(true);
         return in;
     }
 
-    /** gRPC would copy any other stream through a new buffer of 8 KiB, however small the batch. */
-    private static final class Outgoing extends ByteArrayInputStream implements Drainable {
-        Outgoing(byte[] message) {
+    /**
+     * A stream that gRPC can drain directly. It copies any other stream through a new 8 KiB buffer,
+     * however small the batch is.
+     */
+    private static final class DrainableBytes extends ByteArrayInputStream implements Drainable {
+        DrainableBytes(byte[] message) {
             super(message);
         }
 
@@ -158,11 +169,11 @@ final class Batches {
         }
     }
 
-    /** A message as it is on the wire. */
-    private static final class Whole implements MethodDescriptor.Marshaller<byte[]> {
+    /** Passes encoded messages through unchanged. */
+    private static final class BytesMarshaller implements MethodDescriptor.Marshaller<byte[]> {
         @Override
         public InputStream stream(byte[] message) {
-            return new Outgoing(message);
+            return new DrainableBytes(message);
         }
 
         @Override

@@ -14,8 +14,11 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 
-/** One EXEC. The commands on data become one unit; the local ones run when that has run. */
-record Execution(Client client, boolean resp3, List<Transaction.Queued> queue) {
+/**
+ * One EXEC. Its data commands run in the program as one {@link Unit}; its local commands run
+ * afterwards.
+ */
+record ExecRequest(Client client, boolean resp3, List<Transaction.Queued> queue) {
 
     Job job(List<Unit.Watch> watches) {
         List<Unit.Step> steps = new ArrayList<>();
@@ -57,7 +60,7 @@ record Execution(Client client, boolean resp3, List<Transaction.Queued> queue) {
             ClientCommand.Queueable command = queued.command();
             Bytes answer = command.access().isPresent() ? replies.next() : Bytes.EMPTY;
             if (!(command instanceof ClientCommand.Replicated)) {
-                // SELECT has had its effect on the unit already.
+                // SELECT has already affected the unit, so it must run even beyond the reply limit.
                 boolean runs =
                         localBytes < ProgramContext.REPLY_BYTES_MAX
                                 || command.name().equals("select");

@@ -16,8 +16,8 @@ import org.apache.thrift.protocol.TProtocolUtil;
 import org.apache.thrift.protocol.TStruct;
 import org.apache.thrift.protocol.TType;
 
-/** Arguments and results of the service's functions. */
-final class ThriftCalls {
+/** Encodes and decodes the argument and result structs of the service's functions. */
+final class CallCodec {
 
     private static final short REQUEST = 1;
     private static final short TIMEOUT_MILLIS = 2;
@@ -31,9 +31,9 @@ final class ThriftCalls {
         KvMethod.all().forEach(method -> BY_FUNCTION.put(function(method), method));
     }
 
-    private ThriftCalls() {}
+    private CallCodec() {}
 
-    /** The call's name in Thrift: {@code readVersion}. */
+    /** The method's name in Thrift, such as {@code readVersion}. */
     static String function(KvMethod<?, ?> method) {
         return Character.toLowerCase(method.name().charAt(0)) + method.name().substring(1);
     }
@@ -43,11 +43,11 @@ final class ThriftCalls {
     }
 
     /**
-     * A request, how long its sender waits, and the sender's token.
+     * The decoded arguments of a call.
      *
      * @param timeoutMillis 0 for no limit
      */
-    record Asked<Q>(Q request, long timeoutMillis, Optional<KvToken> token) {}
+    record Arguments<Q>(Q request, long timeoutMillis, Optional<KvToken> token) {}
 
     static void writeArguments(
             TProtocol out, Message request, long timeoutMillis, Optional<KvToken> token)
@@ -68,9 +68,9 @@ final class ThriftCalls {
         out.writeStructEnd();
     }
 
-    // The builder of a message builds messages of its kind.
+    // A message's builder builds messages of the same type.
     @SuppressWarnings("unchecked")
-    static <Q extends Message> Asked<Q> readArguments(TProtocol in, KvMethod<Q, ?> method)
+    static <Q extends Message> Arguments<Q> readArguments(TProtocol in, KvMethod<Q, ?> method)
             throws TException {
         Message.Builder request = method.request().newBuilderForType();
         long timeoutMillis = 0;
@@ -95,7 +95,7 @@ final class ThriftCalls {
             in.readFieldEnd();
         }
         in.readStructEnd();
-        return new Asked<>((Q) request.build(), timeoutMillis, token);
+        return new Arguments<>((Q) request.build(), timeoutMillis, token);
     }
 
     static void writeSuccess(TProtocol out, Message reply) throws TException {
@@ -117,12 +117,12 @@ final class ThriftCalls {
     }
 
     /**
-     * The result of a function.
+     * Reads the result of a function.
      *
-     * @throws KvFailure if it is a failure
-     * @throws TException if it cannot be read
+     * @throws KvFailure if the node returned an error
+     * @throws TException if the result is malformed
      */
-    // The builder of a message builds messages of its kind.
+    // A message's builder builds messages of the same type.
     @SuppressWarnings("unchecked")
     static <A extends Message> A readResult(TProtocol in, KvMethod<?, A> method) throws TException {
         Message.Builder reply = method.reply().newBuilderForType();

@@ -12,21 +12,24 @@ import java.nio.channels.UnresolvedAddressException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Sends an {@link ErrorDetail} in the trailers, together with a gRPC status of similar meaning. */
-final class ErrorDetails {
+/**
+ * Converts between {@link KvFailure}s and gRPC statuses. The {@link ErrorDetail} travels in a
+ * trailer, beside the closest gRPC status code.
+ */
+final class GrpcErrors {
 
     private static final Metadata.Key<byte[]> KEY =
             Metadata.Key.of("quorate-error-bin", Metadata.BINARY_BYTE_MARSHALLER);
 
     /**
-     * The text with which gRPC refuses a message because of its size, before it has any effect.
-     * Answers to writes are never that large.
+     * The text of gRPC's own error for an oversized message; it has no distinct status code. The
+     * call had no effect, because replies to writes are never that large.
      */
     private static final String TOO_LARGE = "gRPC message exceeds maximum size";
 
-    private ErrorDetails() {}
+    private GrpcErrors() {}
 
-    /** The status for a node's failure. */
+    /** The status that a node sends for an error. */
     static StatusRuntimeException status(ErrorDetail detail) {
         Metadata trailers = new Metadata();
         trailers.put(KEY, detail.toByteArray());
@@ -71,15 +74,15 @@ final class ErrorDetails {
     }
 
     /**
-     * The failure of a call, as its client sees it.
+     * Converts the error of a gRPC call at the client.
      *
-     * @param sent whether the request left
+     * @param sent whether the request may have reached the node
      * @param node the node's address
      */
     static KvFailure failure(Throwable failure, boolean sent, String node) {
-        Optional<ErrorDetail> said = of(failure);
-        if (said.isPresent()) {
-            return KvFailure.answer(said.get());
+        Optional<ErrorDetail> detail = of(failure);
+        if (detail.isPresent()) {
+            return KvFailure.answer(detail.get());
         }
         Status status = Status.fromThrowable(failure);
         @Nullable String description = status.getDescription();
@@ -105,18 +108,21 @@ final class ErrorDetails {
         return KvFailure.silence(status.getCode().name(), reason(status, node), sent);
     }
 
-    /** The reason of a failure. For a failed connection, gRPC's own text does not name it. */
+    /**
+     * The reason for a failure. If the connection failed, gRPC's description omits the reason, so
+     * it is taken from the cause.
+     */
     private static String reason(Status status, String node) {
         @Nullable Throwable cause = status.getCause();
         if (cause instanceof UnresolvedAddressException) {
             return "the host of " + node + " is not known";
         }
-        @Nullable String told = cause instanceof IOException ? cause.getMessage() : null;
-        @Nullable String reason = told == null ? status.getDescription() : told;
+        @Nullable String causeMessage = cause instanceof IOException ? cause.getMessage() : null;
+        @Nullable String reason = causeMessage == null ? status.getDescription() : causeMessage;
         return reason == null ? "" : reason;
     }
 
-    /** The detail that came with a failure, if there is one that can be read. */
+    /** The detail in a failure's trailers, if it is present and can be parsed. */
     private static Optional<ErrorDetail> of(Throwable failure) {
         @Nullable Metadata trailers = Status.trailersFromThrowable(failure);
         byte[] bytes = trailers == null ? null : trailers.get(KEY);

@@ -25,20 +25,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs one batch at a time. All that gathers meanwhile forms the next one, so batches grow with the
- * load.
+ * Batches the jobs of one kind of {@link Access}, with one batch in flight at a time. Jobs that
+ * arrive meanwhile form the next batch, so batches grow with the load.
  *
- * <p>Busy clients send again as soon as they have their reply. After a batch the lane lingers for
- * them, for a part of the time that the batch took; otherwise they would form two groups that
- * always wait for each other.
+ * <p>Busy clients send their next request as soon as they get a reply. So after a batch, the
+ * batcher lingers for them for a fraction of the time that the batch took. Otherwise the clients
+ * would split into two groups that always wait for each other.
  */
-final class Lane {
+final class Batcher {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Lane.class);
+    private static final Logger LOG = LoggerFactory.getLogger(Batcher.class);
 
     private static final long LINGER_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(2);
 
-    /** Fewer connections save too little to be worth a timer. */
+    /** With fewer active connections, lingering saves too little to be worth a timer. */
     private static final int LINGER_PIPELINES_MIN = 4;
 
     private final EventExecutor loop;
@@ -46,12 +46,15 @@ final class Lane {
     private final int bytesMax;
     private final Function<ProgramCall, CompletionStage<ByteString>> program;
     private final Deque<Pipeline> waiting = new ArrayDeque<>();
+
+    /** The pipelines of the last batch that have not sent their next request yet. */
     private final Set<Pipeline> expected = new HashSet<>();
+
     private @Nullable Future<?> lingering;
     private long sentNanos;
     private boolean busy;
 
-    Lane(
+    Batcher(
             EventExecutor loop,
             Access access,
             int bytesMax,
@@ -66,7 +69,7 @@ final class Lane {
         waiting.add(pipeline);
         if (!busy) {
             busy = true;
-            // The loop first reads the other connections that are ready.
+            // Deferred, so that the event loop first reads the other connections that are ready.
             loop.execute(this::send);
         }
     }
@@ -125,18 +128,18 @@ final class Lane {
     }
 
     private void fail(Batch batch, ErrorDetail why) {
-        boolean isOutage = Retry.isTransient(why);
+        boolean isOutage = HedgedCall.isTransient(why);
         RespError error =
                 new RespError(
                         (isOutage ? "CLUSTERDOWN " : "ERR ")
                                 + Text.of(Bytes.utf8(why.getMessage())));
         if (isOutage) {
-            // Otherwise those that have waited behind this batch would wait as long again.
+            // Also refuses the queued jobs, which would otherwise wait for another full timeout.
             gather(Integer.MAX_VALUE).refuse(error);
         }
         if (why.getOutcomeUnknown()) {
             LOG.warn(
-                    "closes the connections of {} RESP commands whose outcome is unknown: {}",
+                    "closing the connections of {} RESP commands whose outcome is unknown: {}",
                     batch.size(),
                     why.getMessage());
             batch.abandon();

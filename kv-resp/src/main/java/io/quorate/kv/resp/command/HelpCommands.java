@@ -17,22 +17,25 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** COMMAND, and the HELP of each command with subcommands. */
-final class ManualCommands {
+final class HelpCommands {
 
-    /** Bounds the reply, which is far larger than the request. */
+    /**
+     * The maximum number of command names in a request. It bounds the reply, which is far larger
+     * than the request.
+     */
     private static final int NAMES_MAX = 1_024;
 
-    private ManualCommands() {}
+    private HelpCommands() {}
 
     static List<ClientCommand> all() {
         Stream<ClientCommand> help =
                 Stream.of("client", "cluster", "command", "config", "memory", "object", "sentinel")
-                        .map(container -> local(container + "|help", 2, ManualCommands::help));
+                        .map(container -> local(container + "|help", 2, HelpCommands::help));
         return Stream.concat(
                         help,
                         Stream.of(
-                                local("command", -1, ManualCommands::info),
-                                local("command|info", -2, ManualCommands::info),
+                                local("command", -1, HelpCommands::info),
+                                local("command|info", -2, HelpCommands::info),
                                 local(
                                         "command|docs",
                                         -2,
@@ -46,32 +49,32 @@ final class ManualCommands {
                                         "command|count",
                                         2,
                                         (client, request, reply) ->
-                                                reply.integer(ManualEntry.topLevel().size())),
-                                local("command|list", -2, ManualCommands::list),
-                                local("command|getkeys", -3, ManualCommands::keys)))
+                                                reply.integer(CommandDoc.topLevel().size())),
+                                local("command|list", -2, HelpCommands::list),
+                                local("command|getkeys", -3, HelpCommands::keys)))
                 .toList();
     }
 
-    private static List<Optional<ManualEntry>> chosen(Request request) {
+    private static List<Optional<CommandDoc>> chosen(Request request) {
         if (request.size() - 2 > NAMES_MAX) {
             throw new RespError("ERR name at most " + NAMES_MAX + " commands, or none for all");
         }
         return request.size() <= 2
-                ? ManualEntry.topLevel().stream().map(Optional::of).toList()
+                ? CommandDoc.topLevel().stream().map(Optional::of).toList()
                 : request.from(2).stream()
-                        .map(name -> Optional.ofNullable(ManualEntry.ALL.get(Text.lowerCase(name))))
+                        .map(name -> Optional.ofNullable(CommandDoc.ALL.get(Text.lowerCase(name))))
                         .toList();
     }
 
     private static void info(Client client, Request request, Reply reply) {
-        List<Optional<ManualEntry>> entries = chosen(request);
+        List<Optional<CommandDoc>> entries = chosen(request);
         reply.array(entries.size());
         entries.forEach(
                 entry -> entry.ifPresentOrElse(known -> writeInfo(known, reply), reply::nil));
     }
 
-    private static void writeInfo(ManualEntry entry, Reply reply) {
-        ManualEntry.Keys keys = entry.keys();
+    private static void writeInfo(CommandDoc entry, Reply reply) {
+        CommandDoc.Keys keys = entry.keys();
         List<String> flags = flags(entry);
         reply.array(10).bulk(entry.name());
         reply.integer(Commands.TABLE.named(entry.name()).map(Command::arity).orElse(-2));
@@ -80,12 +83,12 @@ final class ManualCommands {
         if (keys.first() > 0) {
             writeKeys(keys, flags.contains("write"), reply);
         }
-        List<ManualEntry> subcommands = ManualEntry.subcommandsOf(entry.name());
+        List<CommandDoc> subcommands = CommandDoc.subcommandsOf(entry.name());
         reply.array(subcommands.size());
         subcommands.forEach(subcommand -> writeInfo(subcommand, reply));
     }
 
-    private static void writeKeys(ManualEntry.Keys keys, boolean writes, Reply reply) {
+    private static void writeKeys(CommandDoc.Keys keys, boolean writes, Reply reply) {
         reply.map(3).bulk("flags").flags(List.of(writes ? "RW" : "RO"));
         reply.bulk("begin_search").map(2).bulk("type").bulk("index");
         reply.bulk("spec").map(1).bulk("index").integer(keys.first());
@@ -94,7 +97,7 @@ final class ManualCommands {
         reply.bulk("keystep").integer(keys.step()).bulk("limit").integer(0);
     }
 
-    private static List<String> flags(ManualEntry entry) {
+    private static List<String> flags(CommandDoc entry) {
         ClientCommand command = Commands.TABLE.named(entry.name()).orElse(null);
         if (command instanceof ClientCommand.Replicated data) {
             return List.of(data.dataAccess() == Access.WRITE ? "write" : "readonly");
@@ -105,7 +108,7 @@ final class ManualCommands {
         return List.of(command.role().isEmpty() ? "no_auth" : "admin");
     }
 
-    private static List<String> categories(ManualEntry entry) {
+    private static List<String> categories(CommandDoc entry) {
         return Stream.concat(flags(entry).stream(), Stream.of(entry.group()))
                 .map(
                         word ->
@@ -121,11 +124,11 @@ final class ManualCommands {
                 .toList();
     }
 
-    private static void writeDocs(List<ManualEntry> entries, Reply reply) {
+    private static void writeDocs(List<CommandDoc> entries, Reply reply) {
         reply.map(entries.size());
-        for (ManualEntry entry : entries) {
+        for (CommandDoc entry : entries) {
             List<Argument> arguments = Argument.parse(entry.syntax());
-            List<ManualEntry> subcommands = ManualEntry.subcommandsOf(entry.name());
+            List<CommandDoc> subcommands = CommandDoc.subcommandsOf(entry.name());
             reply.bulk(entry.name())
                     .map(3 + (arguments.isEmpty() ? 0 : 1) + (subcommands.isEmpty() ? 0 : 1));
             reply.bulk("summary").bulk(entry.summary());
@@ -140,13 +143,13 @@ final class ManualCommands {
 
     private static void list(Client client, Request request, Reply reply) {
         reply.strings(
-                ManualEntry.ALL.values().stream()
+                CommandDoc.ALL.values().stream()
                         .filter(filter(request))
-                        .map(ManualEntry::name)
+                        .map(CommandDoc::name)
                         .toList());
     }
 
-    private static Predicate<ManualEntry> filter(Request request) {
+    private static Predicate<CommandDoc> filter(Request request) {
         if (request.size() == 2) {
             return entry -> true;
         }
@@ -164,8 +167,8 @@ final class ManualCommands {
 
     private static void keys(Client client, Request request, Reply reply) {
         Request inner = new Request(request.from(2));
-        ManualEntry.Keys keys =
-                Objects.requireNonNull(ManualEntry.ALL.get(Commands.TABLE.of(inner).name())).keys();
+        CommandDoc.Keys keys =
+                Objects.requireNonNull(CommandDoc.ALL.get(Commands.TABLE.of(inner).name())).keys();
         if (keys.first() == 0) {
             throw new RespError("ERR The command has no key arguments");
         }
@@ -177,9 +180,9 @@ final class ManualCommands {
     }
 
     private static void help(Client client, Request request, Reply reply) {
-        List<ManualEntry> subcommands = ManualEntry.subcommandsOf(request.word(0));
+        List<CommandDoc> subcommands = CommandDoc.subcommandsOf(request.word(0));
         reply.array(2 * subcommands.size());
-        for (ManualEntry entry : subcommands) {
+        for (CommandDoc entry : subcommands) {
             String name = entry.name().replace('|', ' ').toUpperCase(Locale.ROOT);
             reply.simple(
                     (name + " " + entry.syntax().replaceAll("[@#]", "").replace('=', ' ')).strip());

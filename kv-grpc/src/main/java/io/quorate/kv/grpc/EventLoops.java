@@ -17,45 +17,45 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The threads that read and write connections. All clients of a process share some, which end with
- * the last connection; each front end has its own.
+ * Creates Netty event loops. All gRPC clients of a process share one group, which stops when the
+ * last connection closes. Each front end has its own group.
  */
-final class Loops {
+final class EventLoops {
 
     private static final boolean EPOLL = Epoll.isAvailable();
 
     private static @Nullable EventLoopGroup clients;
     private static int users;
 
-    private Loops() {}
+    private EventLoops() {}
 
-    /** Returns the thread for one more connection of a client. */
+    /** Returns an event loop for a new client connection. */
     static synchronized EventLoop acquire() {
         if (clients == null) {
-            clients = threads("kv-client-grpc", Runtime.getRuntime().availableProcessors());
+            clients = create("kv-client-grpc", Runtime.getRuntime().availableProcessors());
         }
         users++;
         return clients.next();
     }
 
-    /** Ends the use of a thread by a connection. */
+    /** Releases the event loop of a closed client connection. */
     static synchronized void release() {
         users--;
         if (users == 0 && clients != null) {
-            end(clients);
+            stop(clients);
             clients = null;
         }
     }
 
-    static EventLoopGroup threads(String name, int count) {
+    static EventLoopGroup create(String name, int count) {
         return new MultiThreadIoEventLoopGroup(
                 count,
                 new DefaultThreadFactory(name, true),
                 EPOLL ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
     }
 
-    /** Ends threads as soon as the connections that are being closed leave them idle. */
-    static void end(EventLoopGroup threads) {
+    /** Stops event loops as soon as their closing connections leave them idle. */
+    static void stop(EventLoopGroup threads) {
         threads.shutdownGracefully(100, 2_000, TimeUnit.MILLISECONDS);
     }
 

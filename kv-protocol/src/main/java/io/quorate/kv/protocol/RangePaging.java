@@ -7,10 +7,13 @@ import io.quorate.kv.v1.RangeRequest;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** The request for the rest of a long range, after a part of it. */
-final class RangeRest {
+/** Builds the request that continues a streamed range after one of its pages. */
+final class RangePaging {
 
-    /** A node that has answered once has this version, and needs no newer one. */
+    /**
+     * Accepts any staleness: a node that has returned one page has the range's version, and needs
+     * no newer one.
+     */
     private static final Freshness ANY =
             Freshness.newBuilder()
                     .setKind(Freshness.Kind.STALE)
@@ -19,24 +22,24 @@ final class RangeRest {
 
     private static final ByteString SMALLEST = ByteString.copyFrom(new byte[] {0});
 
-    private RangeRest() {}
+    private RangePaging() {}
 
-    /** The request for the next part at the same version; empty after the last part. */
-    static Optional<RangeRequest> after(RangeRequest asked, RangeReply part) {
-        int count = part.getEntriesCount();
-        long limit = Integer.toUnsignedLong(asked.getLimit());
-        if (!part.getHasMore() || count == 0 || (limit != 0 && count >= limit)) {
+    /** The request for the next page, at the same version; empty after the last page. */
+    static Optional<RangeRequest> after(RangeRequest request, RangeReply page) {
+        int count = page.getEntriesCount();
+        long limit = Integer.toUnsignedLong(request.getLimit());
+        if (!page.getHasMore() || count == 0 || (limit != 0 && count >= limit)) {
             return Optional.empty();
         }
-        ByteString last = part.getEntries(count - 1).getKey();
+        ByteString last = page.getEntries(count - 1).getKey();
         RangeRequest.Builder rest =
-                asked.toBuilder()
+                request.toBuilder()
                         .clearOffset()
                         .setLimit(limit == 0 ? 0 : (int) (limit - count))
-                        .setVersion(part.getVersion())
+                        .setVersion(page.getVersion())
                         .setFreshness(ANY);
         return Optional.of(
-                asked.getReverse()
+                request.getReverse()
                         ? rest.setEnd(last).build()
                         : rest.setBegin(last.concat(SMALLEST)).build());
     }

@@ -1,0 +1,44 @@
+package io.quorate.kv.grpc;
+
+import java.util.ArrayDeque;
+import java.util.Queue;
+
+/** Limits the calls in flight on all shared streams of one connection. Event loop only. */
+final class CallLimit {
+
+    private final int max;
+
+    /** The streams that have stopped reading until the count is below the limit. */
+    private final Queue<Runnable> waiting = new ArrayDeque<>();
+
+    private int inFlight;
+
+    /**
+     * @param max the count at which streams stop reading batches
+     */
+    CallLimit(int max) {
+        this.max = max;
+    }
+
+    boolean isBelowLimit() {
+        return inFlight < max;
+    }
+
+    /** Runs an action that resumes a stream, once the count is below the limit. */
+    void await(Runnable stream) {
+        if (!waiting.contains(stream)) {
+            waiting.add(stream);
+        }
+    }
+
+    void onCallStarted() {
+        inFlight++;
+    }
+
+    void onCallsEnded(int calls) {
+        inFlight -= calls;
+        while (isBelowLimit() && !waiting.isEmpty()) {
+            waiting.remove().run();
+        }
+    }
+}
