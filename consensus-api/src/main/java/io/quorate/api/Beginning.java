@@ -3,8 +3,8 @@ package io.quorate.api;
 import java.util.List;
 
 /**
- * The initial content of a node's storage for a group that begins after a position, with an
- * existing state, such as one from a backup.
+ * The initial content of a node's storage for a group that starts from an existing state, such as a
+ * backup, rather than at position 0.
  *
  * @param snapshotHeader the header of the snapshot that holds the state
  * @param records the first records of the log

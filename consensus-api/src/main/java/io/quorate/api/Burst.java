@@ -5,61 +5,63 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Requests or results that one thread delivers in succession, such as those of one message.
- * Follow-up work, such as waking another thread, is done once, after the last one. So they stay
- * together on their further way.
+ * A scope in which one thread submits several requests or results, such as all those of one network
+ * message. Follow-up work, such as waking another thread, is deferred to the end of the scope and
+ * done once, so the receiver processes the requests as one batch.
  *
- * <p>The thread must not block during a burst: it would wait for follow-up work that it has
- * postponed itself.
+ * <p>The thread must not block during a burst: it could wait for work that it has deferred itself.
  */
 public final class Burst {
 
-    private static final ThreadLocal<@Nullable Burst> OWN = new ThreadLocal<>();
+    private static final ThreadLocal<@Nullable Burst> CURRENT = new ThreadLocal<>();
 
-    private final List<Runnable> last = new ArrayList<>();
+    private final List<Runnable> deferred = new ArrayList<>();
 
     private Burst() {}
 
-    /** Runs {@code calls} as one burst, or as a part of the burst of this thread. */
+    /**
+     * Runs {@code calls} as a burst. If this thread is already in a burst, they become part of it.
+     */
     public static void run(Runnable calls) {
-        if (OWN.get() != null) {
+        if (CURRENT.get() != null) {
             calls.run();
             return;
         }
         Burst burst = new Burst();
-        OWN.set(burst);
+        CURRENT.set(burst);
         try {
             calls.run();
         } finally {
-            OWN.remove();
+            CURRENT.remove();
             burst.end(0);
         }
     }
 
     /**
-     * Runs {@code task} after the burst of this thread, in the order of these calls.
+     * Defers {@code task} to the end of this thread's burst. Deferred tasks run in the order of
+     * these calls.
      *
-     * @return false if there is no burst; then the task is not run
+     * @return false if this thread is not in a burst; the task is then not run
      */
     public static boolean atEnd(Runnable task) {
-        Burst burst = OWN.get();
+        Burst burst = CURRENT.get();
         if (burst == null) {
             return false;
         }
-        burst.last.add(task);
+        burst.deferred.add(task);
         return true;
     }
 
-    /** A failing task does not prevent the others. */
+    /** Runs the deferred tasks from index {@code from} on, even if one of them throws. */
     private void end(int from) {
         int next = from;
         try {
-            while (next < last.size()) {
+            while (next < deferred.size()) {
                 next++;
-                last.get(next - 1).run();
+                deferred.get(next - 1).run();
             }
         } finally {
-            if (next < last.size()) {
+            if (next < deferred.size()) {
                 end(next);
             }
         }

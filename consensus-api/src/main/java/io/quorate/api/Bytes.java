@@ -43,15 +43,15 @@ public final class Bytes implements Comparable<Bytes> {
         return wrap(copy);
     }
 
-    /** Takes {@code array} over without a copy. The caller must never write to it again. */
+    /** Wraps {@code array} without a copy. The caller must never write to it again. */
     public static Bytes wrap(byte[] array) {
         return array.length == 0 ? EMPTY : new Bytes(array, 0, array.length);
     }
 
     /**
-     * Takes a part of {@code array} over without a copy. The caller must never write to it again.
+     * Wraps a range of {@code array} without a copy. The caller must never write to it again.
      *
-     * @throws IndexOutOfBoundsException if the part does not lie within the array
+     * @throws IndexOutOfBoundsException if the range exceeds the array
      */
     public static Bytes wrap(byte[] array, int offset, int size) {
         Objects.checkFromIndexSize(offset, size, array.length);
@@ -92,7 +92,7 @@ public final class Bytes implements Comparable<Bytes> {
         return begin == end ? EMPTY : new Bytes(array, offset + begin, end - begin);
     }
 
-    /** These bytes with {@code tail} behind them. */
+    /** These bytes followed by {@code tail}. */
     public Bytes concat(Bytes tail) {
         byte[] joined = new byte[Math.addExact(size, tail.size)];
         copyTo(joined, 0);
@@ -179,7 +179,7 @@ public final class Bytes implements Comparable<Bytes> {
         return hash;
     }
 
-    /** The length and the first bytes: for people, bounded, and safe to log. */
+    /** The length and the first bytes in hexadecimal, short enough for a log message. */
     @Override
     public String toString() {
         int shown = Math.min(size, 16);

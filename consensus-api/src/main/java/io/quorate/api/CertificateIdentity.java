@@ -10,10 +10,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The node that a certificate was made for, as its URI {@code quorate://CLUSTER/node/ID} says.
+ * The node that a certificate was issued for, as named by the URI {@code quorate://CLUSTER/node/ID}
+ * among its subject alternative names.
  *
  * @param cluster the cluster
- * @param node the node in it
+ * @param node the node's ID in that cluster
  */
 public record CertificateIdentity(ClusterId cluster, NodeId node) {
 
@@ -21,7 +22,7 @@ public record CertificateIdentity(ClusterId cluster, NodeId node) {
     private static final Pattern NAME =
             Pattern.compile("quorate://([A-Za-z0-9._-]{1,64})/node/([1-9][0-9]{0,4})");
 
-    /** The identity in {@code certificate}; nothing if it has none, or more than one. */
+    /** The identity in {@code certificate}; empty if it has none, or more than one. */
     public static Optional<CertificateIdentity> of(Certificate certificate) {
         if (!(certificate instanceof X509Certificate x509)) {
             return Optional.empty();

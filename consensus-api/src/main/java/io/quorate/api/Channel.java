@@ -1,9 +1,9 @@
 package io.quorate.api;
 
-/** One of two ways for envelopes, which never wait for each other. */
+/** One of two independent paths for envelopes. Traffic on one channel never waits for the other. */
 public enum Channel {
     /** Protocol messages: small, urgent. */
     MESSAGES,
-    /** Pieces of snapshots: large, not urgent. */
+    /** Chunks of snapshots: large, not urgent. */
     BULK
 }

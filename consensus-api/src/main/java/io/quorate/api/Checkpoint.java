@@ -4,20 +4,21 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A state as files, most of which never change. A storage copies only the files that its previous
- * checkpoint lacks, so such a snapshot costs what has changed.
+ * A state in the form of files, most of which are immutable. A storage copies only the files that
+ * its previous checkpoint lacks, so the cost of such a snapshot is proportional to what has
+ * changed.
  *
- * @param format reads the copies
- * @param files no two with the same file name
+ * @param format reads the stored copies of the files
+ * @param files the files, which must all have different names
  */
 public record Checkpoint(CheckpointFormat format, List<Part> files) {
 
     /**
      * One file of a checkpoint.
      *
-     * @param size the number of bytes, from its beginning, that belong to the checkpoint
-     * @param isImmutable whether an earlier copy serves if the file's name, size and time of
-     *     modification are the same
+     * @param size the length of the prefix of the file that belongs to the checkpoint
+     * @param isImmutable whether an earlier copy may be reused if the file's name, size and
+     *     modification time are unchanged
      */
     public record Part(Path path, long size, boolean isImmutable) {}
 

@@ -8,10 +8,10 @@ import java.util.Set;
 
 /**
  * Reads the stored copies of a {@link Checkpoint}. A storage finds it by name on the class path, so
- * it can restore and send a checkpoint without the state machine that made it.
+ * it can restore and send a checkpoint without the state machine that created it.
  *
- * <p>Any thread may call its methods. They get the paths of the copies, by the names of the
- * original files, and must not change them.
+ * <p>Any thread may call its methods. They receive a map from the names of the original files to
+ * the paths of the copies, and must not modify the copies.
  */
 public interface CheckpointFormat extends Provider {
 

@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 /**
  * The name of a cluster. Nodes refuse connections and directories of other clusters.
  *
- * @param name 1 to 64 characters out of letters, digits, {@code . _ -}
+ * @param name 1 to 64 characters, each a letter, a digit or one of {@code . _ -}
  */
 public record ClusterId(String name) {
 

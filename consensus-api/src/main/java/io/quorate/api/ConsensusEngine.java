@@ -6,29 +6,29 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
 
 /**
- * One replica of a group: it takes proposals, agrees with its peers on their order, and applies
+ * One replica of a group: it accepts proposals, agrees with its peers on their order, and applies
  * them.
  *
- * <p>Life: created, {@link #start started} once, {@link #close closed} once. Every method can be
- * called by any thread at any time; before the start and after the close, requests are refused with
- * {@link ConsensusError.Closed}.
+ * <p>Lifecycle: created, {@link #start started} once, {@link #close closed} once. Every method can
+ * be called by any thread at any time; before the start and after the close, requests are refused
+ * with {@link ConsensusError.Closed}.
  *
- * <p>No method but {@link #start} and {@link #close} blocks. Stages complete on a thread of the
+ * <p>No method except {@link #start} and {@link #close} blocks. Stages complete on a thread of the
  * engine, its storage or its transport: functions chained to them must not block, and must hand
  * longer work to other threads.
  */
 public interface ConsensusEngine extends AutoCloseable {
 
-    /** The name of the provider that made it. */
+    /** The name of the provider that created this engine. */
     String name();
 
-    /** The capabilities of this engine with its present settings. */
+    /** The capabilities of this engine with its current settings. */
     Set<Capability> capabilities();
 
     /**
-     * Recovers from storage, and starts to take part. When it returns, the engine has recovered all
-     * durable data, is applying known decisions, and answers messages. It may not know a leader
-     * yet.
+     * Recovers from storage, and starts to participate in the group. When this method returns, the
+     * engine has recovered all durable data, is applying known decisions, and responds to messages.
+     * It may not know a leader yet.
      *
      * @throws ConsensusException with {@link ConsensusError.Corrupt}, {@link
      *     ConsensusError.StorageFailed} or {@link ConsensusError.Mismatch} if the storage cannot be
@@ -37,39 +37,40 @@ public interface ConsensusEngine extends AutoCloseable {
     void start();
 
     /**
-     * Asks for {@code command} to be decided and applied.
+     * Proposes {@code command}, to be decided and applied.
      *
-     * <p>The stage completes exactly once, at the latest a little after {@link
-     * EngineLimits#proposalTimeout}, never exceptionally, and with one of the three outcomes of
-     * {@link ProposalResult}. When it is {@link ProposalResult.Decided}, the decision is as durable
-     * as the engine makes decisions, and this node's state machine has applied it. Losing
-     * leadership and closing complete every pending proposal.
+     * <p>The stage completes exactly once and never exceptionally, with one of the three outcomes
+     * of {@link ProposalResult}, at the latest shortly after {@link EngineLimits#proposalTimeout}.
+     * {@link ProposalResult.Decided} means that the decision has the durability that this engine
+     * guarantees, and that this node's state machine has applied it. Losing leadership and closing
+     * complete every pending proposal.
      *
      * <p>Commands of one caller that are in flight together may be decided in any order.
      */
     CompletionStage<ProposalResult> propose(Bytes command);
 
     /**
-     * Asks whether this node's state machine may be read now, and completes when it may.
+     * Completes when this node's state machine is fresh enough for {@code mode}, or with a refusal.
+     * The caller then reads the state machine itself.
      *
-     * <p>The stage completes exactly once and never exceptionally. A read has no effect, so every
-     * refusal can be tried again.
+     * <p>The stage completes exactly once and never exceptionally. A read has no effect, so it can
+     * be retried after any refusal.
      */
     CompletionStage<ReadResult> read(ReadMode mode);
 
     /**
-     * Replaces the members. Completes when the new membership is decided and in force.
+     * Replaces the members. Completes when the new membership is decided and in effect.
      *
      * <p>Completes exceptionally with a {@link ConsensusException}: {@link
-     * ConsensusError.StaleMembership} or {@link ConsensusError.NotLeader} when nothing happened,
-     * {@link ConsensusError.LeadershipLost} or {@link ConsensusError.Timeout} when it may yet
-     * happen (look at {@link #status} then), {@link ConsensusError.Unsupported}.
+     * ConsensusError.StaleMembership} or {@link ConsensusError.NotLeader} if nothing has changed,
+     * {@link ConsensusError.LeadershipLost} or {@link ConsensusError.Timeout} if the change may
+     * still take effect (check {@link #status}), or, {@link ConsensusError.Unsupported}.
      */
     CompletionStage<Membership> changeMembership(MembershipChange change);
 
     /**
-     * Hands leadership to a voter. Completes when this node sees the target lead. Call it on the
-     * leader.
+     * Transfers leadership to a voter. Completes when this node learns that the target leads. Call
+     * it on the leader.
      *
      * <p>Completes exceptionally with a {@link ConsensusException}: {@link
      * ConsensusError.NotLeader}, {@link ConsensusError.Timeout} (this node then continues to lead
@@ -79,8 +80,8 @@ public interface ConsensusEngine extends AutoCloseable {
     CompletionStage<Void> transferLeadership(NodeId target);
 
     /**
-     * Hands leadership over if this replica leads. Call it before {@link #close}: then the others
-     * need not wait for a timeout to notice that their leader is gone.
+     * Transfers leadership to another voter, if this replica leads. Call it before {@link #close},
+     * so that the others need not wait for an election timeout.
      *
      * <p>The new leader is the reachable voter with the longest log, or the next one if the engine
      * refuses the first as {@link ConsensusError.Invalid}.
@@ -95,54 +96,56 @@ public interface ConsensusEngine extends AutoCloseable {
     }
 
     /**
-     * Lets this replica try to lead at once, in place of waiting until it misses a leader. Call it
-     * after the first start of one replica of a group that has never had a leader. A hint: another
-     * replica may lead, and an engine may do nothing.
+     * Makes this replica start an election at once, instead of waiting for its election timeout.
+     * Call it on one replica after the first start of a group that has never had a leader. This is
+     * only a hint: another replica may win, and an engine may ignore it.
      */
     default void campaign() {}
 
     /**
-     * Takes a snapshot of the state machine, so that older history can go. Completes with its
-     * position when it is durable. While one is being taken, a second request joins it.
+     * Takes a snapshot of the state machine, so that the log can be compacted. Completes with the
+     * snapshot's position when it is durable. A request during a snapshot in progress shares its
+     * result.
      *
      * <p>Completes exceptionally with a {@link ConsensusException}: {@link
      * ConsensusError.StorageFailed}, {@link ConsensusError.Unsupported}.
      */
     CompletionStage<Long> snapshot();
 
-    /** The status of this replica: one consistent picture, some milliseconds old at most. */
+    /** The status of this replica: a consistent view that is at most a few milliseconds old. */
     EngineStatus status();
 
-    /** The quorum rule in force, in the notation of {@link QuorumRule}; empty if unknown. */
+    /** The quorum rule in effect, in the notation of {@link QuorumRule}; empty if unknown. */
     default String quorum() {
         return "";
     }
 
     /**
-     * A sentence that says why this node is not leading, not deciding or not applying; or that all
-     * is well. For people.
+     * A sentence for operators that explains why this node is not leading, deciding or applying, or
+     * that it is healthy.
      */
     String explain();
 
     /**
-     * Counters of this replica's work since its start, by name: lower-case words with underscores
-     * between them. They only grow, and the names stay the same while the engine runs. For metrics;
-     * some counts may be a little older than others.
+     * Counters for metrics, by name, since this replica's start. Names are lower-case words joined
+     * by underscores, and do not change while the engine runs. Values only grow, and are not read
+     * atomically together.
      */
     default SortedMap<String, Long> counters() {
         return Collections.emptySortedMap();
     }
 
     /**
-     * Adds a listener. Events from now on reach it in order, on a thread of the engine; it must not
-     * block; its exceptions are logged and ignored.
+     * Adds a listener. It receives all later events in order, on a thread of the engine, and must
+     * not block. Its exceptions are logged and ignored.
      */
     void addListener(EngineListener listener);
 
     /**
-     * Stops taking part, within 10 s. Pending proposals end as {@link ProposalResult.Refused} or
-     * {@link ProposalResult.Unknown}, whichever is true. When it returns, no thread of the engine
-     * runs and nothing is applied any more. Does nothing the second time.
+     * Stops the engine, within 10 s. Pending proposals end as {@link ProposalResult.Refused} or
+     * {@link ProposalResult.Unknown}, depending on whether they may still take effect. When it
+     * returns, no thread of the engine runs and nothing is applied any more. Does nothing the
+     * second time.
      */
     @Override
     void close();

@@ -5,18 +5,17 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The reason why a request was not done. Programs distinguish errors by their type, never by their
- * text.
+ * The reason why a request failed. Programs distinguish errors by their type, never by their text.
  *
- * <p>An error does not say whether the request took effect; the result that contains the error
+ * <p>An error does not show whether the request took effect; the result that contains the error
  * does: see {@link ProposalResult}.
  */
 public sealed interface ConsensusError {
 
-    /** One sentence for people, with the values that matter and, where there is one, a way out. */
+    /** One sentence for operators, with the relevant values and, if there is one, a remedy. */
     String message();
 
-    /** This error as an exception, for the places where no result can carry it. */
+    /** This error as an exception, for methods that have no result to return it in. */
     default ConsensusException asException() {
         return new ConsensusException(this, null);
     }
@@ -24,7 +23,7 @@ public sealed interface ConsensusError {
     /**
      * Another node leads, or no leader is known.
      *
-     * @param leader the leader this node believes in; a hint that may be out of date
+     * @param leader the last leader that this node knows of; a hint that may be outdated
      */
     record NotLeader(Optional<Member> leader) implements ConsensusError {
         @Override
@@ -43,8 +42,8 @@ public sealed interface ConsensusError {
     /**
      * The leader cannot reach enough voters.
      *
-     * @param reachable voters in touch, this node included
-     * @param needed voters that a decision takes
+     * @param reachable the number of reachable voters, including this node
+     * @param needed the number of voters that a decision needs
      */
     record NoQuorum(int reachable, int needed) implements ConsensusError {
         @Override
@@ -54,7 +53,7 @@ public sealed interface ConsensusError {
     }
 
     /**
-     * A bounded resource is full. Trying again later can help.
+     * A bounded resource is full. A later retry may succeed.
      *
      * @param resource the full resource
      * @param limit its limit, in the resource's own unit
@@ -67,9 +66,9 @@ public sealed interface ConsensusError {
     }
 
     /**
-     * It took too long.
+     * The request did not complete in time.
      *
-     * @param after the time that was waited
+     * @param after the timeout that expired
      */
     record Timeout(Duration after) implements ConsensusError {
         @Override
@@ -79,7 +78,7 @@ public sealed interface ConsensusError {
     }
 
     /**
-     * Something is larger than a limit allows, and always will be.
+     * A command, payload or record exceeds a size limit. A retry cannot succeed.
      *
      * @param what the thing that is too large
      * @param bytes its size
@@ -93,7 +92,7 @@ public sealed interface ConsensusError {
     }
 
     /**
-     * The node lost leadership, or stopped, while the outcome was open.
+     * The node lost leadership, or stopped, before the outcome was known.
      *
      * @param reason what happened
      */
@@ -105,7 +104,7 @@ public sealed interface ConsensusError {
     }
 
     /**
-     * Storage failed. The node stops taking part; a failed sync is never tried again.
+     * Storage failed. The replica stops; a failed sync is never retried.
      *
      * @param detail what failed, and where
      */
@@ -117,9 +116,10 @@ public sealed interface ConsensusError {
     }
 
     /**
-     * A disk has no room for the request. Nothing happened; repeat it when there is room.
+     * A disk has too little free space. The request had no effect, and can be retried once there is
+     * space.
      *
-     * @param detail which disk, and what it lacks room for
+     * @param detail which disk is full, and what could not be written
      */
     record DiskFull(String detail) implements ConsensusError {
         @Override
@@ -129,11 +129,11 @@ public sealed interface ConsensusError {
     }
 
     /**
-     * Durable bytes are damaged. Nothing was changed or cut.
+     * Stored data is damaged. No file was modified or truncated.
      *
      * @param file the damaged file
-     * @param offset the byte in it
-     * @param detail the damage
+     * @param offset the offset of the damage in the file
+     * @param detail what is wrong there
      */
     record Corrupt(String file, long offset, String detail) implements ConsensusError {
         @Override
@@ -143,9 +143,10 @@ public sealed interface ConsensusError {
     }
 
     /**
-     * A directory, peer or message has another identity.
+     * A directory, peer or message does not match this node, for example in its cluster, engine or
+     * format.
      *
-     * @param what the part of the identity that differs
+     * @param what the property that differs
      * @param expected this node's value
      * @param actual the other value
      */
@@ -158,11 +159,11 @@ public sealed interface ConsensusError {
     }
 
     /**
-     * A node has lost its storage, and with it its promises: its directory was emptied, or replaced
-     * by an older copy. The replica stops, and never votes again under this number.
+     * A node has lost stored data, including its votes and promises: its directory was emptied, or
+     * replaced by an older copy. The replica stops, and never votes again under this ID.
      *
-     * @param node the node
-     * @param peer the peer that remembers it
+     * @param node the node that lost its data
+     * @param peer the peer that detected the loss
      * @param known the storage that the peer remembers
      * @param found the storage that the node has now
      */
@@ -182,10 +183,10 @@ public sealed interface ConsensusError {
     }
 
     /**
-     * The membership has changed since the version that a change starts from.
+     * The membership has changed since the version that a change was based on.
      *
-     * @param expectedVersion the version the change started from
-     * @param actualVersion the version now
+     * @param expectedVersion the version that the change was based on
+     * @param actualVersion the current version
      */
     record StaleMembership(long expectedVersion, long actualVersion) implements ConsensusError {
         @Override
@@ -194,7 +195,7 @@ public sealed interface ConsensusError {
                     + actualVersion
                     + ", not "
                     + expectedVersion
-                    + "; look at it again and repeat";
+                    + "; read it again and retry";
         }
     }
 
@@ -214,7 +215,7 @@ public sealed interface ConsensusError {
     /**
      * The request is invalid.
      *
-     * @param detail the mistake in it
+     * @param detail what is wrong with it
      */
     record Invalid(String detail) implements ConsensusError {
         @Override
@@ -224,7 +225,8 @@ public sealed interface ConsensusError {
     }
 
     /**
-     * The state machine threw an exception. The replica stops, since others may have continued.
+     * The state machine threw an exception. The replica stops, since other replicas may have
+     * applied the same commands successfully.
      *
      * @param position the first position of the batch that failed
      * @param detail the exception
@@ -237,8 +239,8 @@ public sealed interface ConsensusError {
     }
 
     /**
-     * The state of this replica differs from that of others after the same decisions. It serves no
-     * client until it is rebuilt.
+     * This replica's state differs from that of the majority, although both applied the same
+     * decisions. It serves no client until it is rebuilt.
      *
      * @param position the position at which the states were compared
      * @param own the digest of this replica's state
@@ -258,7 +260,8 @@ public sealed interface ConsensusError {
     }
 
     /**
-     * A check of the engine's own rules failed. Its group stopped before anything was sent.
+     * An internal invariant of the engine does not hold, which indicates a bug. The replica stopped
+     * before it sent anything that depends on the faulty step.
      *
      * @param detail the broken rule
      */
@@ -269,7 +272,7 @@ public sealed interface ConsensusError {
         }
     }
 
-    /** Not started yet, or closed. */
+    /** The engine has not been started yet, or is closed. */
     record Closed() implements ConsensusError {
         @Override
         public String message() {

@@ -3,7 +3,7 @@ package io.quorate.api;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A {@link ConsensusError} on its way up a stack that has no result to carry it. */
+/** Carries a {@link ConsensusError} out of a method that has no result to return it in. */
 public final class ConsensusException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -1,10 +1,10 @@
 package io.quorate.api;
 
 /**
- * A command with its decided place.
+ * A decided command, with its position in the group's order.
  *
- * @param position from 1 up; positions handed to a state machine grow, with gaps where the engine
- *     has decided internal entries
+ * @param position at least 1; a state machine receives increasing positions, with gaps where the
+ *     engine has decided internal entries
  * @param epoch the epoch it was decided in
  * @param command the bytes that were proposed
  */

@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * An element of DER, the binary form of keys and certificates. It knows enough to tell their forms
- * apart and to wrap them; the JDK reads what is inside.
+ * An element of DER, the binary form of keys and certificates. This class parses just enough to
+ * distinguish key formats and to wrap one in another; the JDK parses the content.
  */
 final class Der {
 
@@ -17,7 +17,7 @@ final class Der {
     static final int IDENTIFIER = 0x06;
     static final int SEQUENCE = 0x30;
 
-    /** From here on, the first byte of a length counts the bytes that hold it. */
+    /** A first length byte of at least this value holds the number of length bytes that follow. */
     private static final int LONG_FORM = 0x80;
 
     private static final int LENGTH_BYTES_MAX = 3;
@@ -42,7 +42,7 @@ final class Der {
         return new Der(SEQUENCE, out.toByteArray());
     }
 
-    /** The elements that follow each other in {@code bytes}, as far as they are whole. */
+    /** Parses the consecutive elements in {@code bytes}, up to the first truncated one. */
     static List<Der> all(byte[] bytes) {
         List<Der> found = new ArrayList<>();
         ByteBuffer in = ByteBuffer.wrap(bytes);
@@ -59,7 +59,7 @@ final class Der {
         return found;
     }
 
-    /** The largest number if the bytes are no length. */
+    /** Reads a length; {@link Integer#MAX_VALUE} if it is malformed. */
     private static int length(ByteBuffer in) {
         int first = Byte.toUnsignedInt(in.get());
         if (first < LONG_FORM) {

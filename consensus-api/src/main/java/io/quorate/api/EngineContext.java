@@ -1,17 +1,19 @@
 package io.quorate.api;
 
 /**
- * The environment of an engine. The engine closes none of its parts.
+ * Everything that an engine is given. The engine does not close the transport, the storage or the
+ * state machine.
  *
  * @param cluster the cluster it serves
  * @param group the group, from 0 up; one process can host several over one transport and storage
- * @param generation counts the engines that served this group one after the other, from 0 up
+ * @param generation the part of the group's history that this engine serves: 0 for the group's
+ *     first engine, and one more after each change of engine
  * @param self this node
  * @param initialMembers the members of a group that has no history yet; the same on every node
  * @param transport carries its messages; started by the owner, after the engine
  * @param storage keeps its log and snapshots
  * @param stateMachine the state machine that it replicates
- * @param limits bounds for pending requests
+ * @param limits the limits for commands and pending requests
  * @param settings the provider's own settings
  * @param seed the seed of its random numbers (election timeouts); differs between nodes
  */

@@ -9,9 +9,10 @@ import java.util.Optional;
  * @param node the node of the replica
  * @param group its group
  * @param epoch the epoch at that time
- * @param position the position that it concerns, or else the newest decided one
+ * @param position the position that the event concerns; if there is none, the newest decided
+ *     position
  * @param leader the leader, as far as this node knows
- * @param detail one sentence for people
+ * @param detail one sentence for operators
  */
 public record EngineEvent(
         Kind kind,
@@ -24,34 +25,34 @@ public record EngineEvent(
 
     /** The kinds of events. */
     public enum Kind {
-        /** The replica has recovered and takes part. */
+        /** The replica has recovered and is running. */
         STARTED,
-        /** It follows another leader now, or none, or leads itself. */
+        /** The known leader has changed: to another node, to this node, or to none. */
         LEADER_CHANGED,
-        /** Its role changed in the engine's own words. */
+        /** The replica's role has changed. Each engine has its own names for roles. */
         ROLE_CHANGED,
-        /** It has seen a newer epoch. */
+        /** The replica has seen a newer epoch. */
         EPOCH_CHANGED,
-        /** It gave another node its vote. */
+        /** The replica has voted for another node. */
         VOTED,
-        /** Records that were stored here and not decided were replaced by others. */
+        /** Undecided entries in the local log were replaced by those of a newer leader. */
         CONFLICT,
         /**
-         * Positions were decided, up to the one named. Reported once in a while and not for each,
-         * so that events stay few.
+         * All positions up to the event's position are decided. Reported periodically, not for each
+         * decision.
          */
         DECIDED,
-        /** Other members are in force. */
+        /** A new membership is in effect. */
         MEMBERSHIP_CHANGED,
-        /** A snapshot of the state machine is durable here. */
+        /** A snapshot of the state machine has become durable on this node. */
         SNAPSHOT_TAKEN,
         /** The state machine was replaced by a snapshot of a peer. */
         SNAPSHOT_INSTALLED,
         /** An event of the engine's own protocol. */
         PROTOCOL,
-        /** The replica stopped for good; a restart of the process is needed. */
+        /** An error has stopped the replica; the process must be restarted. */
         FAILED,
-        /** It was closed. */
+        /** The replica was closed. */
         CLOSED
     }
 }

@@ -1,8 +1,8 @@
 package io.quorate.api;
 
 /**
- * Opens the storage of a {@link Replica} and creates its engine. The default asks the providers
- * directly; another factory can wrap the engine, for example in one that can be changed.
+ * Opens the storage of a {@link Replica} and creates its engine. The default factory calls the
+ * providers directly; another one can wrap the engine, for example to make it switchable.
  */
 public interface EngineFactory {
 

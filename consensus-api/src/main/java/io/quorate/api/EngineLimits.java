@@ -3,15 +3,15 @@ package io.quorate.api;
 import java.time.Duration;
 
 /**
- * Bounds that hold for every engine.
+ * The limits that every engine enforces.
  *
  * @param commandBytesMax the largest command; a larger one is refused with {@link
  *     ConsensusError.TooLarge} before anything happens
- * @param pendingProposalsMax proposals without an outcome; one more is refused with {@link
+ * @param pendingProposalsMax the most pending proposals; an additional one is refused with {@link
  *     ConsensusError.Overloaded}
- * @param pendingBytesMax bytes of their commands
- * @param pendingReadsMax reads without an outcome
- * @param proposalTimeout the time after which a proposal without an outcome ends as {@link
+ * @param pendingBytesMax the largest total size of the pending commands
+ * @param pendingReadsMax the most pending reads
+ * @param proposalTimeout the time after which a pending proposal completes as {@link
  *     ProposalResult.Unknown}
  */
 public record EngineLimits(
@@ -21,7 +21,10 @@ public record EngineLimits(
         int pendingReadsMax,
         Duration proposalTimeout) {
 
-    /** 4 MiB a command; 16,384 proposals with 64 MiB; 16,384 reads; 10 s. */
+    /**
+     * Commands of up to 4 MiB; 16,384 pending proposals with 64 MiB in total; 16,384 pending reads;
+     * a timeout of 10 s.
+     */
     public static final EngineLimits DEFAULT =
             new EngineLimits(4 << 20, 16_384, 64L << 20, 16_384, Duration.ofSeconds(10));
 
@@ -47,13 +50,14 @@ public record EngineLimits(
     }
 
     /**
-     * Checks that the largest command can be sent or stored. So a command that is too large is
-     * refused when it is proposed, and not later.
+     * Checks that the largest allowed command fits into a message or record, so that no command is
+     * accepted which cannot be sent or stored later.
      *
      * @param overheadBytesMax the most bytes that an engine adds to a command
-     * @param what the thing that has to hold both, such as a message, for the error's text
-     * @param bytes how many bytes it holds
-     * @throws ConsensusException with {@link ConsensusError.Invalid} if they do not fit
+     * @param what the name of the container, such as a message, for the error message
+     * @param bytes the capacity of the container
+     * @throws ConsensusException with {@link ConsensusError.Invalid} if command and overhead exceed
+     *     the capacity
      */
     public void checkCommandFits(int overheadBytesMax, String what, int bytes) {
         if ((long) commandBytesMax + overheadBytesMax > bytes) {

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Makes engines of one kind. */
+/** Creates engines of one kind. */
 public interface EngineProvider extends Provider {
 
-    /** The capabilities of its engines, with settings that allow them. */
+    /** All capabilities that its engines can have. Settings may turn some of them off. */
     Set<Capability> capabilities();
 
     /**
@@ -17,7 +17,7 @@ public interface EngineProvider extends Provider {
     int protocolVersion();
 
     /**
-     * The problems of settings for a group that begins with these members, beyond {@link
+     * Finds settings that do not suit a group with these initial members, in addition to {@link
      * #problems(Settings)}.
      */
     default List<SettingProblem> problems(Settings settings, Membership members) {
@@ -25,48 +25,47 @@ public interface EngineProvider extends Provider {
     }
 
     /**
-     * Makes an engine, not yet running. Touches no file and no network.
+     * Creates an engine without starting it. Does not access files or the network.
      *
-     * @throws ConsensusException with {@link ConsensusError.Invalid} if settings or members make no
-     *     sense together
+     * @throws ConsensusException with {@link ConsensusError.Invalid} if settings or members are
+     *     inconsistent
      */
     ConsensusEngine create(EngineContext context);
 
     /**
-     * Creates the storage content of a new group that begins with an existing state. All members
-     * must get it, with the same state, before any of them is started: members that begin empty
+     * Creates the storage content of a new group that begins with an existing state. Every member
+     * must store this content and the same state before any member starts: members that start empty
      * could decide the same positions again.
      *
      * @param position the position of the state; the first decision comes after it
      * @param members the members the group begins with
      * @param settings the provider's own settings, as the engine will have them
      * @throws ConsensusException with {@link ConsensusError.Unsupported} if these engines do not
-     *     support this, {@link ConsensusError.Invalid} if settings or members make no sense
-     *     together
+     *     support this, {@link ConsensusError.Invalid} if settings or members are inconsistent
      */
     default Beginning beginning(long position, Membership members, Settings settings) {
         throw new ConsensusError.Unsupported(name(), Capability.SNAPSHOT).asException();
     }
 
     /**
-     * The keys of the settings that must be the same on all nodes. When a running group changes to
-     * this engine, it fixes their values until its next change. A setting {@code quorum} among them
-     * has the notation of {@link QuorumRule}; without it a majority is assumed.
+     * The keys of the settings that must be equal on all nodes. When a running group switches to
+     * this engine, their values are fixed until the next switch. If one of them is {@code quorum},
+     * it must use the notation of {@link QuorumRule}; otherwise majority quorums are assumed.
      */
     default Set<String> groupSettings() {
         return Set.of();
     }
 
     /**
-     * Describes a record that its engines wrote.
+     * Describes a log record of this kind of engine, for tools.
      *
-     * @throws IllegalArgumentException if they wrote no such record
+     * @throws IllegalArgumentException if the bytes are not such a record
      */
     default RecordSummary describe(Bytes record) {
         return new RecordSummary("record", 0, 0, 0);
     }
 
-    /** The format of its engines' records. Without one, a damaged log is not repaired. */
+    /** The format of its engines' records. If it is empty, a damaged log cannot be repaired. */
     default Optional<LogFormat> logFormat() {
         return Optional.empty();
     }

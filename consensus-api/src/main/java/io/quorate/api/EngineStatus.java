@@ -8,16 +8,16 @@ import java.util.Optional;
  *
  * @param node the node of the replica
  * @param engine the engine's name
- * @param health whether it takes part
- * @param role its role, in the engine's own word
+ * @param health whether it is running
+ * @param role the engine's own name for the replica's role
  * @param leading whether it believes that it leads
- * @param leader the leader it believes in
+ * @param leader the leader as far as it knows
  * @param epoch the newest epoch it has seen
- * @param decided the newest position it knows to be decided, with all before it
+ * @param decided the position up to which it knows all positions to be decided
  * @param applied the newest position its state machine contains
  * @param snapshotPosition the position of its newest snapshot, 0 if there is none
- * @param membership the members in force
- * @param peers the other members as this node sees them, in order
+ * @param membership the membership in effect
+ * @param peers the other members as this node sees them, in the order of their IDs
  * @param failure why it failed, if {@link Health#FAILED}
  */
 public record EngineStatus(
@@ -35,25 +35,25 @@ public record EngineStatus(
         List<Peer> peers,
         Optional<ConsensusError> failure) {
 
-    /** Whether a replica takes part. */
+    /** The stage of a replica's lifecycle. */
     public enum Health {
         /** Created, or recovering. */
         STARTING,
-        /** Takes part. */
+        /** Recovered, and participating in the group. */
         RUNNING,
-        /** Stopped for good by an error. */
+        /** Stopped permanently by an error. */
         FAILED,
         /** Closed. */
         CLOSED
     }
 
     /**
-     * Another member.
+     * What this node knows about another member.
      *
-     * @param id its number
-     * @param matched the newest position known to be durable there; -1 if this node does not know,
-     *     as followers do not
-     * @param sinceContactMillis the time since its last message; -1 without any
+     * @param id the member's ID
+     * @param matched the newest position known to be durable on that member; -1 if unknown, as on a
+     *     follower
+     * @param sinceContactMillis the time since its last message; -1 if there was none
      */
     public record Peer(NodeId id, long matched, long sinceContactMillis) {}
 

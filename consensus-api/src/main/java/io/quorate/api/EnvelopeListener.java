@@ -11,15 +11,15 @@ public interface EnvelopeListener {
     void onEnvelope(Channel channel, Envelope envelope);
 
     /**
-     * Whether it always returns at once: it never blocks, and does not end the transport or its own
-     * listening. A transport may call it on the threads that its network needs, which saves a
-     * hand-over to another thread.
+     * Whether this listener always returns quickly: it never blocks, and never calls {@link
+     * Transport#close} or {@link Transport#unlisten}. A transport may then call it on an I/O
+     * thread, which saves a hand-off to another thread.
      */
     default boolean isPrompt() {
         return false;
     }
 
-    /** {@code listener}, which its author knows to be {@link #isPrompt prompt}. */
+    /** Wraps {@code listener} to declare it {@link #isPrompt prompt}. */
     static EnvelopeListener prompt(EnvelopeListener listener) {
         return new EnvelopeListener() {
             @Override

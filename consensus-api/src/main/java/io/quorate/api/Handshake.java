@@ -7,7 +7,7 @@ import java.util.UUID;
  * The data that two nodes exchange before the first envelope.
  *
  * @param cluster the cluster
- * @param node the node that speaks
+ * @param node the node that sends this handshake
  * @param incarnation a random number for each new data directory: distinguishes a wiped node from a
  *     restarted one
  * @param engine the engine's name
@@ -23,8 +23,9 @@ public record Handshake(
         int payloadBytesMax) {
 
     /**
-     * The reason to refuse {@code peer}; empty if it is accepted. The error names the difference,
-     * with this node's value as the expected one.
+     * Compares the handshake of {@code peer} with this one, and returns the reason to refuse it;
+     * empty if it is accepted. The error names the difference, with this node's value as the
+     * expected one.
      *
      * @param expectedNode the node that should be at the other end
      */

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 /**
  * An address: {@code host:port}, an IPv6 host in brackets.
  *
- * @param host a name or number, without brackets
+ * @param host a host name or IP address, without brackets
  * @param port 0 to 65,535
  */
 public record HostPort(String host, int port) {
@@ -20,17 +20,17 @@ public record HostPort(String host, int port) {
             Pattern.compile("127(\\.(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)){3}");
 
     /**
-     * Reads an address.
+     * Parses an address.
      *
-     * @throws ConsensusException with {@link ConsensusError.Invalid} if the text is no address
+     * @throws ConsensusException with {@link ConsensusError.Invalid} if the text is not an address
      */
     public static HostPort parse(String address) {
         return read(address, false).orElseThrow(() -> invalid(address));
     }
 
     /**
-     * Reads an address whose IPv6 host may lack its brackets: the port follows the last colon.
-     * Empty if the text is no address.
+     * Parses an address whose IPv6 host may lack its brackets: the port follows the last colon.
+     * Empty if the text is not an address.
      */
     public static Optional<HostPort> findLenient(String address) {
         return read(address, true);
@@ -66,7 +66,8 @@ public record HostPort(String host, int port) {
     }
 
     /**
-     * The problem of {@code address}, as a sentence that begins with it; nothing if it is valid.
+     * Why {@code address} is invalid, as a sentence that starts with the address; empty if it is
+     * valid.
      */
     public static Optional<String> problem(String address) {
         try {
@@ -82,7 +83,7 @@ public record HostPort(String host, int port) {
      * does not leave this machine. Does not resolve names; the only accepted name is {@code
      * localhost}.
      *
-     * @param host a name or number, with or without brackets
+     * @param host a host name or IP address, with or without brackets
      */
     public static boolean isLoopback(String host) {
         String bare = withoutBrackets(host);
@@ -91,7 +92,7 @@ public record HostPort(String host, int port) {
                     || IPV4_LOOPBACK.matcher(bare).matches();
         }
         try {
-            // In brackets it is read as a number, or not at all.
+            // Brackets make the JDK parse an IPv6 literal, without a DNS lookup.
             return InetAddress.getByName("[" + bare + "]").isLoopbackAddress();
         } catch (UnknownHostException e) {
             return false;

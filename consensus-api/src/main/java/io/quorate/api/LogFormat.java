@@ -4,18 +4,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The knowledge about an engine's records that the repair of a damaged log needs.
+ * What the repair of a damaged log needs to know about an engine's records.
  *
- * <p>A position and an epoch name one command, on all nodes and for ever. The <em>outline</em> of a
- * record is the same record with empty commands. A storage keeps outlines apart from its log, so it
- * can restore a lost record with commands from any other node.
+ * <p>A position and an epoch together identify one command, on all nodes and permanently. The
+ * <em>outline</em> of a record is the same record with empty commands. A storage keeps outlines
+ * separately from its log, so it can restore a lost record from its outline and the commands of any
+ * other node.
  */
 public interface LogFormat {
 
     /** Replaces commands. */
     @FunctionalInterface
     interface Substitution {
-        /** The bytes that take the place of {@code command}. */
+        /** The bytes that replace {@code command}. */
         Bytes of(long position, long epoch, Bytes command);
     }
 
@@ -28,8 +29,8 @@ public interface LogFormat {
     }
 
     /**
-     * A log that binds a node as the given one does, without the commands that later records
-     * replace or the snapshot contains.
+     * Compacts a log. The result commits the node to the same votes and promises as the given log,
+     * but omits the commands that later records replace or that the snapshot contains.
      *
      * @param outlines the outlines of all records of a log, in order
      * @param snapshot the snapshot that the node will start with: its own, or a newer one of a peer
@@ -39,8 +40,8 @@ public interface LogFormat {
     List<Bytes> compact(List<Bytes> outlines, Optional<SnapshotInfo> snapshot);
 
     /**
-     * The memberships that a log and its snapshot name, decided or not, in any order. A repair asks
-     * their members, and those that the node was started with.
+     * All memberships in a log and its snapshot, decided or not, in any order. A repair contacts
+     * their members, and the members that the node was started with.
      */
     default List<Membership> memberships(List<Bytes> outlines, Optional<SnapshotInfo> snapshot) {
         return List.of();

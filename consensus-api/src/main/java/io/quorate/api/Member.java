@@ -6,7 +6,7 @@ import java.util.stream.IntStream;
 /**
  * A node in the membership.
  *
- * @param id its number, never reused
+ * @param id its ID, which is never reused
  * @param address where its transport listens, in the transport's own notation ({@code host:port})
  * @param clientAddress where clients reach it; empty if it serves no clients
  * @param role whether it votes
@@ -17,7 +17,7 @@ public record Member(NodeId id, String address, String clientAddress, Role role)
     public enum Role {
         /** Counts in quorums. */
         VOTER,
-        /** Receives every decision and counts in none. */
+        /** Receives every decision, but counts in no quorum. */
         LEARNER
     }
 
@@ -32,7 +32,7 @@ public record Member(NodeId id, String address, String clientAddress, Role role)
         return new Member(id, address, "", Role.VOTER);
     }
 
-    /** Voters at these addresses, without client addresses; their numbers count from 1. */
+    /** Voters at these addresses, without client addresses; their IDs count from 1. */
     public static List<Member> voters(String... addresses) {
         return IntStream.rangeClosed(1, addresses.length)
                 .mapToObj(id -> voter(NodeId.of(id), addresses[id - 1]))

@@ -3,13 +3,13 @@ package io.quorate.api;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The number of a node in its cluster, from 1 up. It is never given to another node.
+ * The ID of a node in its cluster. An ID is never reused for another node.
  *
  * @param value 1 to 65,535
  */
 public record NodeId(int value) implements Comparable<NodeId> {
 
-    /** The largest number a node can have. */
+    /** The largest ID. */
     public static final int MAX = 65_535;
 
     public NodeId {
@@ -23,10 +23,10 @@ public record NodeId(int value) implements Comparable<NodeId> {
     }
 
     /**
-     * Reads a node id as people write it in a config.
+     * Parses a decimal node ID, ignoring surrounding white space.
      *
      * @throws IllegalArgumentException if {@code text} is not a decimal number from 1 to {@value
-     *     #MAX}; the message carries the text
+     *     #MAX}; the message contains the text
      */
     public static NodeId parse(String text) {
         try {
@@ -42,7 +42,8 @@ public record NodeId(int value) implements Comparable<NodeId> {
         return Integer.compare(value, other.value);
     }
 
-    // Compared all the time by cores, also while they are still interpreted.
+    // Written by hand: cores compare IDs constantly, and a record's generated equals is slow until
+    // it is compiled.
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof NodeId id && id.value == value;

@@ -9,7 +9,7 @@ final class OpenParts implements AutoCloseable {
 
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
 
-    /** Takes over a part that was opened just now. */
+    /** Takes ownership of a part that has just been opened. */
     synchronized <T extends AutoCloseable> T add(T part) {
         open.push(part);
         return part;
@@ -19,7 +19,7 @@ final class OpenParts implements AutoCloseable {
         return !open.isEmpty();
     }
 
-    /** Closes all parts, also if one fails; then throws what the first one threw. */
+    /** Closes all parts, even if some fail, and then throws the first failure. */
     @Override
     public synchronized void close() {
         RuntimeException failure = null;

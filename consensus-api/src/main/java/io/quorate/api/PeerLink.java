@@ -8,16 +8,16 @@ import java.util.Optional;
  * @param peer the peer
  * @param address the address that this node connects to
  * @param connected whether there is a connection to it with a completed handshake
- * @param sent envelopes handed to the network
- * @param sentBytes bytes of their payloads
- * @param batches writes to the network that carried them
- * @param encodedBytes bytes of the batches before compression, with the transport's own overhead,
- *     but without that of HTTP, TLS and TCP
- * @param wireBytes bytes of the batches as they were sent, compressed or not
- * @param received envelopes delivered
- * @param receivedBytes bytes of their payloads
- * @param dropped envelopes for or from it that were dropped
- * @param queued envelopes waiting to be sent
+ * @param sent the number of envelopes passed to the network
+ * @param sentBytes the total size of their payloads
+ * @param batches the number of network writes that carried them
+ * @param encodedBytes the size of the batches before compression, including the transport's own
+ *     overhead, but not that of HTTP, TLS and TCP
+ * @param wireBytes the size of the batches as they were sent, after any compression
+ * @param received the number of envelopes from the peer that were delivered
+ * @param receivedBytes the total size of their payloads
+ * @param dropped the number of envelopes to or from the peer that were dropped
+ * @param queued the number of envelopes waiting to be sent
  * @param connects the number of connections so far
  * @param roundTripNanos the round-trip time of a ping on the channel for messages, including the
  *     wait behind other messages, smoothed over about the last eight; 0 if unknown
@@ -79,12 +79,12 @@ public record PeerLink(
                 -1);
     }
 
-    /** Envelopes in a batch, on average; 0 if none was sent. */
+    /** The average number of envelopes in a batch; 0 if none was sent. */
     public double envelopesPerBatch() {
         return batches == 0 ? 0 : (double) sent / batches;
     }
 
-    /** Bytes sent for each byte to send: less than 1 where compression helps; 1 without. */
+    /** The size after compression divided by the size before it; 1 without compression. */
     public double compressionRatio() {
         return encodedBytes == 0 ? 1 : (double) wireBytes / encodedBytes;
     }

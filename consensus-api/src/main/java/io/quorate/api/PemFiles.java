@@ -43,11 +43,11 @@ public final class PemFiles {
     }
 
     /**
-     * The private key in a file that belongs to a certificate: in PKCS #8, PKCS #1 or SEC 1,
-     * without a password.
+     * Reads the private key of a certificate from a file. The key must be in PKCS #8, PKCS #1 or
+     * SEC 1, without a password.
      *
      * @param own the certificate
-     * @param certificate the file it was read from, for the message
+     * @param certificate the certificate's file, for the error message
      * @throws IllegalArgumentException if the file cannot be read, or if the key belongs to another
      *     certificate; the message names the file
      */
@@ -77,7 +77,7 @@ public final class PemFiles {
             return Optional.of(factory.generatePrivate(encoded))
                     .filter(key -> belongTogether(key, own));
         } catch (InvalidKeySpecException e) {
-            // A key of another algorithm.
+            // The key is for another algorithm than the certificate.
             return Optional.empty();
         }
     }
@@ -102,7 +102,10 @@ public final class PemFiles {
         }
     }
 
-    /** The algorithm for signatures with such a key; absent if only a handshake can find out. */
+    /**
+     * A signature algorithm for this kind of key; empty if none is known, so that only the TLS
+     * handshake can test the key.
+     */
     private static Optional<String> signatures(String keyAlgorithm) {
         return switch (keyAlgorithm) {
             case "EC" -> Optional.of("SHA256withECDSA");

@@ -8,7 +8,7 @@ package io.quorate.api;
  * <tr><th>outcome</th><th>the command</th><th>proposing it again</th></tr>
  * <tr><td>{@link Decided}</td><td>took effect once</td><td>would take effect a second time</td></tr>
  * <tr><td>{@link Refused}</td><td>never takes effect</td><td>is safe</td></tr>
- * <tr><td>{@link Unknown}</td><td>took effect, will, or never does</td><td>may take effect a second time</td></tr>
+ * <tr><td>{@link Unknown}</td><td>may have taken effect, may do so later, or may never</td><td>may take effect a second time</td></tr>
  * </table>
  */
 public sealed interface ProposalResult {
@@ -16,16 +16,16 @@ public sealed interface ProposalResult {
     /**
      * The command is decided, and applied by this node's state machine.
      *
-     * @param position its place in the sequence of decisions
+     * @param position its position in the sequence of decisions
      * @param epoch the epoch it was decided in
      * @param result the result of {@link StateMachine#apply}
      */
     record Decided(long position, long epoch, Bytes result) implements ProposalResult {}
 
     /**
-     * Nothing happened, and nothing will.
+     * The command has not taken effect, and never will.
      *
-     * @param error why
+     * @param error the reason
      */
     record Refused(ConsensusError error) implements ProposalResult {}
 
@@ -36,7 +36,7 @@ public sealed interface ProposalResult {
      */
     record Unknown(ConsensusError error) implements ProposalResult {}
 
-    /** The decision, where there must be one. */
+    /** Returns the decision, or throws the error as a {@link ConsensusException}. */
     default Decided orElseThrow() {
         if (this instanceof Decided) {
             return (Decided) this;

@@ -3,25 +3,25 @@ package io.quorate.api;
 import java.util.List;
 
 /**
- * A part that can be chosen by name. Found by {@link java.util.ServiceLoader}, so it is public, has
- * a public constructor without parameters, and does nothing in it.
+ * A pluggable component that is selected by name. {@link java.util.ServiceLoader} instantiates it,
+ * so the class must be public, and have a public constructor without parameters or side effects.
  */
 public interface Provider {
 
-    /** The word that chooses it in a config: lower-case letters, digits and {@code -}. */
+    /** The name that selects it in a config: lower-case letters, digits and {@code -}. */
     String name();
 
-    /** One line that helps people choose. */
+    /** A one-line description for users. */
     String description();
 
-    /** Every setting it understands. Others are refused before anything starts. */
+    /** Every setting it understands. Unknown settings are refused before anything starts. */
     default List<Setting> settings() {
         return List.of();
     }
 
     /**
-     * The problems of settings that are valid one by one, but contradict each other. They are
-     * reported before anything starts, and such settings are refused. Reads no file.
+     * Finds settings that are valid individually, but contradict each other. Such settings are
+     * reported and refused before anything starts. Must not read files.
      */
     default List<SettingProblem> problems(Settings settings) {
         return List.of();

@@ -23,22 +23,22 @@ public final class Providers<P extends Provider> {
         this.kind = kind;
     }
 
-    /** The engines there are. */
+    /** The available engines. */
     public static Providers<EngineProvider> engines() {
         return load("engine", ServiceLoader.load(EngineProvider.class));
     }
 
-    /** The transports there are. */
+    /** The available transports. */
     public static Providers<TransportProvider> transports() {
         return load("transport", ServiceLoader.load(TransportProvider.class));
     }
 
-    /** The storages there are. */
+    /** The available storages. */
     public static Providers<StorageProvider> storages() {
         return load("storage", ServiceLoader.load(StorageProvider.class));
     }
 
-    /** The formats of checkpoints there are. */
+    /** The available checkpoint formats. */
     public static Providers<CheckpointFormat> checkpointFormats() {
         return load("checkpoint format", ServiceLoader.load(CheckpointFormat.class));
     }
@@ -47,8 +47,9 @@ public final class Providers<P extends Provider> {
      * Collects the providers that {@code loader} finds.
      *
      * @param kind the kind of these providers, for messages
-     * @throws ConsensusException with {@link ConsensusError.Invalid} if two have one name, a name
-     *     is no lower-case word, or one cannot be loaded; the message names the class
+     * @throws ConsensusException with {@link ConsensusError.Invalid} if two providers have the same
+     *     name, a name is not a lower-case word, or a provider cannot be loaded; the message names
+     *     the class
      */
     public static <P extends Provider> Providers<P> load(String kind, ServiceLoader<P> loader) {
         Providers<P> found = new Providers<>(kind);
@@ -67,9 +68,10 @@ public final class Providers<P extends Provider> {
     }
 
     /**
-     * These and others.
+     * The union of these providers and {@code others}.
      *
-     * @throws ConsensusException with {@link ConsensusError.Invalid} if two have one name
+     * @throws ConsensusException with {@link ConsensusError.Invalid} if two providers have the same
+     *     name
      */
     public Providers<P> and(Providers<? extends P> others) {
         Providers<P> all = new Providers<>(kind);
@@ -103,7 +105,7 @@ public final class Providers<P extends Provider> {
         }
     }
 
-    /** The names there are, in alphabetical order. */
+    /** The names of all providers, in alphabetical order. */
     public List<String> names() {
         return List.copyOf(byName.keySet());
     }

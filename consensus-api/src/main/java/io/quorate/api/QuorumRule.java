@@ -9,22 +9,23 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The voters that a group needs to elect a leader, and to decide the leader's proposals. Engines
- * have their own form of this; this one is for tools that judge the health of a group.
+ * Which sets of voters can elect a leader, and which can decide its proposals. Engines implement
+ * their own quorums; this class is for tools that assess the health of a group.
  *
- * <p>In words:
+ * <p>The notation:
  *
  * <ul>
- *   <li>{@code majority}: more than half of them
+ *   <li>{@code majority}: more than half of the voters
  *   <li>{@code simple:e,d}: any e to elect, any d to decide
- *   <li>{@code grid:RxC}: the voters in R rows of C; a whole row to elect, a whole column to decide
+ *   <li>{@code grid:RxC}: the voters in R rows of C; a complete row to elect, a complete column to
+ *       decide
  *   <li>{@code weighted:id=w,…}: more than half of the weight to elect, at least half to decide;
  *       voters that are not named have no weight
  * </ul>
  */
 public final class QuorumRule {
 
-    /** The words for more than half of the voters. */
+    /** The notation for majority quorums. */
     public static final String MAJORITY = "majority";
 
     private static final Pattern SIMPLE = Pattern.compile("simple:(\\d{1,3}),(\\d{1,3})");
@@ -33,7 +34,7 @@ public final class QuorumRule {
     private static final Pattern WEIGHT = Pattern.compile("(\\d{1,5})=(\\d{1,4})");
 
     /**
-     * Interprets a rule: a method for each kind.
+     * A visitor for a parsed rule, with one method for each kind of rule.
      *
      * @param <T> the result of the interpretation
      */
@@ -45,7 +46,7 @@ public final class QuorumRule {
         /** Any {@code elect} voters to elect, any {@code decide} to decide. */
         T simple(int elect, int decide);
 
-        /** The voters in rows: a whole row to elect, a whole column to decide. */
+        /** The voters in rows: a complete row to elect, a complete column to decide. */
         T grid(int rows, int columns);
 
         /** More than half of the weight to elect, at least half to decide. */
@@ -57,7 +58,7 @@ public final class QuorumRule {
     private final int elect;
     private final int decide;
 
-    /** The length of a row; 0 if weights count. */
+    /** The length of a row of the grid; 0 for all other rules, which use weights. */
     private final int columns;
 
     private QuorumRule(
@@ -70,9 +71,9 @@ public final class QuorumRule {
     }
 
     /**
-     * Reads the words of a rule.
+     * Parses a rule, and calls the matching method of {@code meaning}.
      *
-     * @throws IllegalArgumentException if they name none
+     * @throws IllegalArgumentException if the text is not a rule
      */
     public static <T> T read(String words, Meaning<T> meaning) {
         if (words.equals(MAJORITY)) {
@@ -112,21 +113,21 @@ public final class QuorumRule {
     }
 
     /**
-     * The rule for some voters.
+     * Parses a rule, and applies it to the given voters.
      *
      * @param voters in order of their ids
-     * @return empty if the words are not understood, or do not fit the voters
+     * @return empty if the text is not a rule, or the rule does not fit the number of voters
      */
     public static Optional<QuorumRule> find(String words, List<NodeId> voters) {
         try {
-            return read(words, new Among(voters));
+            return read(words, new ForVoters(voters));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
     }
 
-    /** Makes the rule for some voters. */
-    private record Among(List<NodeId> voters) implements Meaning<Optional<QuorumRule>> {
+    /** Builds the rule for the given voters. */
+    private record ForVoters(List<NodeId> voters) implements Meaning<Optional<QuorumRule>> {
 
         @Override
         public Optional<QuorumRule> majority() {
@@ -167,8 +168,8 @@ public final class QuorumRule {
     }
 
     /**
-     * How many of these nodes may be lost, whichever they are, and the others still elect a leader
-     * and decide; 0 if they cannot even now.
+     * How many of these nodes can fail, in the worst case, while the rest can still elect a leader
+     * and decide. Also 0 if they cannot do so now.
      */
     public int bearableLosses(Set<NodeId> up) {
         if (columns > 0) {
@@ -214,11 +215,11 @@ public final class QuorumRule {
     private int fullColumns(Set<NodeId> up) {
         int full = 0;
         for (int column = 0; column < columns; column++) {
-            boolean whole = true;
+            boolean complete = true;
             for (int i = column; i < voters.size(); i += columns) {
-                whole &= up.contains(voters.get(i));
+                complete &= up.contains(voters.get(i));
             }
-            full += whole ? 1 : 0;
+            full += complete ? 1 : 0;
         }
         return full;
     }

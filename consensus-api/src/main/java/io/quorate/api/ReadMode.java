@@ -3,19 +3,24 @@ package io.quorate.api;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The freshness that a read needs, and the means it may rely on. */
+/** The freshness that a read needs, and the mechanism that may provide it. */
 public sealed interface ReadMode {
 
-    /** The default: every write acknowledged before the read began is seen. Relies on no clock. */
+    /**
+     * The default: the read sees every write that was acknowledged before it began. Relies on no
+     * clock.
+     */
     ReadMode LINEARIZABLE = new Linearizable();
 
-    /** As fresh, without a round trip, if clocks drift less than configured. */
+    /**
+     * Linearizable without a round trip, provided that clocks drift less than the configured bound.
+     */
     ReadMode LEASE = new Lease();
 
-    /** As fresh, but from a quorum of voters, without a leader. */
+    /** Linearizable, confirmed by a quorum of voters instead of the leader. */
     ReadMode QUORUM = new Quorum();
 
-    /** The capability that an engine needs for it; empty if every engine can do it. */
+    /** The capability that an engine needs for this mode; empty if every engine supports it. */
     Optional<Capability> needs();
 
     /** See {@link #LINEARIZABLE}. */
@@ -43,10 +48,11 @@ public sealed interface ReadMode {
     }
 
     /**
-     * The state that this node has applied, if it heard from the leader recently enough. Otherwise
-     * the read is refused, unless the engine can confirm the state with the leader.
+     * Reads the state that this node has applied, if its last contact with the leader is recent
+     * enough. Otherwise the read is refused, unless the engine can confirm the state with the
+     * leader.
      *
-     * @param bound how long ago the last contact may have been, up to 100 years; more is refused
+     * @param bound the longest allowed time since that contact, from 0 to 100 years
      */
     record Stale(Duration bound) implements ReadMode {
         private static final Duration BOUND_MAX = Duration.ofDays(36_500);

@@ -1,11 +1,11 @@
 package io.quorate.api;
 
 /**
- * A description of a record in an engine's log, for people and tools.
+ * A description of a record in an engine's log, for operators and tools.
  *
- * @param kind a word of the engine
- * @param firstPosition the smallest position that it is about, 0 if it is about none
- * @param lastPosition the largest one
- * @param epoch the epoch that it is of, 0 if it is of none
+ * @param kind the engine's name for the type of the record
+ * @param firstPosition the lowest position that the record concerns; 0 if it concerns none
+ * @param lastPosition the highest such position
+ * @param epoch the epoch of the record; 0 if it has none
  */
 public record RecordSummary(String kind, long firstPosition, long lastPosition, long epoch) {}

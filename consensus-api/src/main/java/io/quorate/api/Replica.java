@@ -25,13 +25,13 @@ import java.util.function.Supplier;
  * }
  * }</pre>
  *
- * <p>Every method can be called by any thread. The state machine stays the caller's: nothing calls
- * it any more after {@link #close}, which does not close it.
+ * <p>Every method can be called by any thread. The caller keeps ownership of the state machine:
+ * {@link #close} stops using it, but does not close it.
  */
 public final class Replica implements AutoCloseable {
 
     private static final int HAND_OVER_SECONDS_MAX = 3;
-    private static final long LOOK_AGAIN_MILLIS = 5;
+    private static final long POLL_MILLIS = 5;
 
     private final ConsensusEngine engine;
     private final OpenParts parts;
@@ -42,12 +42,12 @@ public final class Replica implements AutoCloseable {
     }
 
     /**
-     * Begins to describe a replica.
+     * Creates a builder for a replica.
      *
-     * @param self its number
-     * @param members all replicas, this one too; the same on each of them
-     * @param folder where it keeps its log; for it alone, and made if it is absent
-     * @param stateMachine what is replicated
+     * @param self this replica's ID
+     * @param members all replicas, including this one; the list must be the same on each
+     * @param folder the directory for its log, which nothing else may use; created if it is missing
+     * @param stateMachine the state to replicate
      */
     public static ReplicaBuilder builder(
             NodeId self, List<Member> members, Path folder, StateMachine stateMachine) {
@@ -55,8 +55,9 @@ public final class Replica implements AutoCloseable {
     }
 
     /**
-     * Asks for {@code command} to be decided and applied. Most engines decide on the leader alone:
-     * the others refuse with {@link ConsensusError.NotLeader}, which names it.
+     * Proposes {@code command}, to be decided and applied. Most engines accept proposals only on
+     * the leader; other replicas refuse them with {@link ConsensusError.NotLeader}, which names the
+     * leader.
      *
      * @return completes with one of the three outcomes, never exceptionally; see {@link
      *     ConsensusEngine#propose}
@@ -67,40 +68,42 @@ public final class Replica implements AutoCloseable {
 
     /**
      * Reads the state machine once it contains every write acknowledged before this call. Any
-     * replica can be asked.
+     * replica can serve this, if the engine supports reads on followers.
      *
-     * @param question reads the state machine, on a thread of the engine; it must not block
-     * @return completes with its answer, or with a {@link ConsensusException} if the replica may
-     *     not be read now; asking again may work
+     * @param query reads the state machine, on a thread of the engine; it must not block
+     * @return completes with the query's result, or with a {@link ConsensusException} if the
+     *     replica cannot serve the read now; a retry may succeed
      */
-    public <T> CompletionStage<T> read(Supplier<T> question) {
-        return read(ReadMode.LINEARIZABLE, question);
+    public <T> CompletionStage<T> read(Supplier<T> query) {
+        return read(ReadMode.LINEARIZABLE, query);
     }
 
-    /** Reads the state machine as {@link #read(Supplier)} does, as fresh as {@code mode} says. */
-    public <T> CompletionStage<T> read(ReadMode mode, Supplier<T> question) {
-        return engine.read(mode).thenCompose(permission -> answer(permission, question));
+    /**
+     * Reads the state machine as {@link #read(Supplier)} does, with the freshness of {@code mode}.
+     */
+    public <T> CompletionStage<T> read(ReadMode mode, Supplier<T> query) {
+        return engine.read(mode).thenCompose(readiness -> runQuery(readiness, query));
     }
 
-    private <T> CompletionStage<T> answer(ReadResult permission, Supplier<T> question) {
-        if (permission instanceof ReadResult.Refused refused) {
+    private <T> CompletionStage<T> runQuery(ReadResult readiness, Supplier<T> query) {
+        if (readiness instanceof ReadResult.Refused refused) {
             return CompletableFuture.failedStage(refused.error().asException());
         }
-        T answer = question.get();
-        // A lease may have ended meanwhile; a linearizable read needs none.
-        return ((ReadResult.Ready) permission).stillValid().getAsBoolean()
-                ? CompletableFuture.completedStage(answer)
-                : read(question);
+        T result = query.get();
+        // If the lease expired during the query, repeat it as a linearizable read.
+        return ((ReadResult.Ready) readiness).stillValid().getAsBoolean()
+                ? CompletableFuture.completedStage(result)
+                : read(query);
     }
 
     /**
      * Waits until this replica knows a leader.
      *
      * @return the leader
-     * @throws ConsensusException with {@link ConsensusError.Timeout} if it knows none in time, or
-     *     with the reason why this replica has stopped
+     * @throws ConsensusException with {@link ConsensusError.Timeout} if it learns of none within
+     *     the timeout, or with the reason why this replica has stopped
      */
-    public NodeId awaitLeader(Duration patience) throws InterruptedException {
+    public NodeId awaitLeader(Duration timeout) throws InterruptedException {
         long start = System.nanoTime();
         while (true) {
             EngineStatus status = engine.status();
@@ -111,22 +114,22 @@ public final class Replica implements AutoCloseable {
             if (failure.isPresent()) {
                 throw failure.get().asException();
             }
-            if (System.nanoTime() - start > patience.toNanos()) {
+            if (System.nanoTime() - start > timeout.toNanos()) {
                 throw new ConsensusException(
-                        new ConsensusError.Timeout(patience),
+                        new ConsensusError.Timeout(timeout),
                         new IllegalStateException(engine.explain()));
             }
-            Thread.sleep(LOOK_AGAIN_MILLIS);
+            Thread.sleep(POLL_MILLIS);
         }
     }
 
-    /** The engine, for all else: its status and events, changes of members, snapshots. */
+    /** The engine, for status, events, membership changes and snapshots. */
     public ConsensusEngine engine() {
         return engine;
     }
 
     /**
-     * Hands leadership over if this replica leads, and closes the engine, the transport and the
+     * Transfers leadership if this replica leads, and closes the engine, the transport and the
      * storage, in this order. Does nothing the second time.
      */
     @Override

@@ -9,8 +9,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The description of a {@link Replica}. All but its first four parts has a default: the engine and
- * the transport that are alone on the class path, and the storage {@code wal}.
+ * Configures and starts a {@link Replica}. Everything except the arguments of {@link
+ * Replica#builder} has a default: the only engine and the only transport on the class path, and the
+ * storage {@code wal}.
  */
 public final class ReplicaBuilder {
 
@@ -29,7 +30,7 @@ public final class ReplicaBuilder {
     private EngineLimits engineLimits = EngineLimits.DEFAULT;
     private TransportLimits transportLimits = TransportLimits.DEFAULT;
 
-    /** A name, or null for the only one there is, with settings. */
+    /** A provider's name and settings. A null name selects the only available provider. */
     private record Choice(@Nullable String name, Map<String, String> settings) {
 
         <P extends Provider> Part<P> of(String kind, Providers<P> providers) {
@@ -62,75 +63,83 @@ public final class ReplicaBuilder {
         this.stateMachine = stateMachine;
     }
 
-    /** The name of the cluster, which keeps it apart from others; {@code quorate} by default. */
+    /**
+     * Sets the cluster's name, {@code quorate} by default. Nodes of different clusters refuse each
+     * other.
+     */
     public ReplicaBuilder cluster(String name) {
         cluster = new ClusterId(name);
         return this;
     }
 
-    /** The engine that agrees on the order of commands. */
+    /** Selects the consensus engine, with its default settings. */
     public ReplicaBuilder engine(String name) {
         return engine(name, Map.of());
     }
 
-    /** The engine, with settings of its own; the others keep their defaults. */
+    /** Selects the consensus engine. Settings that are not given keep their defaults. */
     public ReplicaBuilder engine(String name, Map<String, String> settings) {
         engine = new Choice(name, settings);
         return this;
     }
 
-    /** The factory that creates the named engine; by default its provider does. */
+    /**
+     * Sets a factory that creates the selected engine, in place of calling its provider directly.
+     */
     public ReplicaBuilder engineFactory(EngineFactory engineFactory) {
         factory = engineFactory;
         return this;
     }
 
-    /** The transport that connects the replicas. */
+    /** Selects the transport between the replicas, with its default settings. */
     public ReplicaBuilder transport(String name) {
         return transport(name, Map.of());
     }
 
-    /** The transport, with settings of its own; the others keep their defaults. */
+    /** Selects the transport. Settings that are not given keep their defaults. */
     public ReplicaBuilder transport(String name, Map<String, String> settings) {
         transport = new Choice(name, settings);
         return this;
     }
 
-    /** The storage that keeps the engine's log. */
+    /** Selects the storage for the engine's log and snapshots, with its default settings. */
     public ReplicaBuilder storage(String name) {
         return storage(name, Map.of());
     }
 
-    /** The storage, with settings of its own; the others keep their defaults. */
+    /** Selects the storage. Settings that are not given keep their defaults. */
     public ReplicaBuilder storage(String name, Map<String, String> settings) {
         storage = new Choice(name, settings);
         return this;
     }
 
-    /** The bounds of commands and of pending requests. */
+    /** Sets the limits for commands and pending requests. */
     public ReplicaBuilder limits(EngineLimits limits) {
         engineLimits = limits;
         return this;
     }
 
-    /** The bounds of messages. The largest one has to hold the largest command. */
+    /**
+     * Sets the limits for messages. The largest payload must be able to hold the largest command.
+     */
     public ReplicaBuilder limits(TransportLimits limits) {
         transportLimits = limits;
         return this;
     }
 
-    /** Adds a listener, which hears all events from the start on. */
+    /** Adds a listener, which receives all events, including those of the start. */
     public ReplicaBuilder listener(EngineListener listener) {
         listeners.add(listener);
         return this;
     }
 
     /**
-     * Creates the parts and starts them. If one cannot be created or started, those before it are
-     * closed again.
+     * Creates the parts and starts them. If one cannot be created or started, those already opened
+     * are closed.
      *
      * @throws ConsensusException with {@link ConsensusError.Invalid} if a name, a setting or an
-     *     address is wrong, before anything is opened; else with the error of the part
+     *     address is wrong, before anything is opened; otherwise with the error of the part that
+     *     failed
      */
     public Replica start() {
         Part<EngineProvider> engines = engine.of("engine", Providers.engines());

@@ -5,21 +5,21 @@ import java.util.List;
 /**
  * The append-only log of one group: opaque records at log sequence numbers (LSNs).
  *
- * <p>LSNs of a group are consecutive and start at 1. Records are never changed or cut: a writer
- * that wants to replace a record appends another one, and interprets the two itself.
+ * <p>LSNs of a group are consecutive and start at 1. Records are never modified or truncated. To
+ * replace a record, the writer appends another one, and resolves the two itself during replay.
  *
  * <p>One thread uses a log at a time, except that any thread may call {@link #read}.
  */
 public interface ReplicaLog extends AutoCloseable {
 
     /**
-     * Reads all records that are left, in order. Called once, before the first {@link #append}.
+     * Reads all remaining records, in order. Called once, before the first {@link #append}.
      *
-     * <p>Every record that was reported durable and not released is there. Records that were
-     * appended and never reported may be there, as an unbroken continuation.
+     * <p>The replay includes every record that was reported durable and not released. It may
+     * continue with records that were appended but never reported durable, without gaps.
      *
      * @throws ConsensusException with {@link ConsensusError.Corrupt} if a record that was durable
-     *     is damaged or missing; nothing is cut then
+     *     is damaged or missing; the log is then not truncated
      */
     void replay(RecordVisitor visitor);
 
@@ -35,7 +35,7 @@ public interface ReplicaLog extends AutoCloseable {
     long append(List<Bytes> records);
 
     /**
-     * A record that was appended and not released, durable or not.
+     * Reads a record that was appended and not released, whether or not it is durable yet.
      *
      * @throws ConsensusException with {@link ConsensusError.Corrupt} or {@link
      *     ConsensusError.StorageFailed}
@@ -54,20 +54,20 @@ public interface ReplicaLog extends AutoCloseable {
 
     /**
      * Releases all records below {@code lsn}. {@link #read} no longer finds them, and their space
-     * is freed some time later. After a crash they may be there again.
+     * is freed some time later. They may reappear after a crash.
      *
      * @param lsn at most {@link #durableLsn} + 1; a lower value than before has no effect
      */
     void release(long lsn);
 
-    /** The largest record that can be appended. */
+    /** The size of the largest record that can be appended. */
     int recordBytesMax();
 
-    /** Makes all appended records durable, and ends calls to the listener. */
+    /** Makes all appended records durable, and stops calling the listener. */
     @Override
     void close();
 
-    /** Takes the records of a log, one by one. */
+    /** Receives the records of a log, one by one. */
     @FunctionalInterface
     interface RecordVisitor {
         void onRecord(long lsn, Bytes record);

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 
 /**
  * Reads text as editors and shells save it: in UTF-8 or UTF-16, with a byte order mark or without.
- * The mark is no part of the text.
+ * The mark is removed.
  */
 public final class SavedText {
 
@@ -39,7 +39,7 @@ public final class SavedText {
 
     /**
      * The encoding of {@code bytes}: UTF-8 unless they are UTF-16. Without a byte order mark, a
-     * zero byte next to the first letter means UTF-16, since no text contains that character.
+     * zero byte next to the first letter means UTF-16, since text never contains the character NUL.
      */
     public static Charset encoding(byte[] bytes) {
         if (bytes.length < 2 || bytes.length % 2 != 0) {

@@ -32,13 +32,16 @@ public record Setting(
     public enum Type {
         /** {@code true} or {@code false}. */
         BOOLEAN,
-        /** A decimal whole number. */
+        /** A decimal integer. */
         NUMBER,
         /** A decimal number between 0 and 1. */
         FRACTION,
-        /** A whole number with {@code ms}, {@code s}, {@code m} or {@code h}. */
+        /** An integer followed by {@code ms}, {@code s}, {@code m} or {@code h}. */
         DURATION,
-        /** A whole number of bytes, or with {@code KiB}, {@code MiB} or {@code GiB}. */
+        /**
+         * A number of bytes, optionally followed by {@code B}, {@code KiB}, {@code MiB} or {@code
+         * GiB}.
+         */
         SIZE,
         /** One of a few words. */
         CHOICE,
@@ -72,7 +75,7 @@ public record Setting(
         return new Setting(key, Type.FRACTION, text, List.of(), 0, 1, description);
     }
 
-    /** A duration, with its bounds included. */
+    /** A setting for a duration from {@code min} to {@code max}, inclusive. */
     public static Setting duration(
             String key, Duration defaultValue, Duration min, Duration max, String description) {
         return new Setting(
@@ -85,13 +88,13 @@ public record Setting(
                 description);
     }
 
-    /** A number of bytes, with its bounds included. */
+    /** A setting for a size from {@code min} to {@code max} bytes, inclusive. */
     public static Setting size(
             String key, long defaultValue, long min, long max, String description) {
         return new Setting(key, Type.SIZE, size(defaultValue), List.of(), min, max, description);
     }
 
-    /** One of {@code choices}, of which the first is the default. */
+    /** A setting that is one of {@code choices}, of which the first is the default. */
     public static Setting choice(String key, String description, String... choices) {
         return new Setting(key, Type.CHOICE, choices[0], Arrays.asList(choices), 0, 0, description);
     }
@@ -100,20 +103,20 @@ public record Setting(
         return new Setting(key, Type.TEXT, defaultValue, List.of(), 0, 0, description);
     }
 
-    /** A file or folder; empty if it may be left out. */
+    /** A setting for a file or folder. An empty default makes it optional. */
     public static Setting path(String key, String defaultValue, String description) {
         return new Setting(key, Type.PATH, defaultValue, List.of(), 0, 0, description);
     }
 
     /**
-     * The problem of {@code value} for this setting, as the end of a sentence ("must be …");
-     * nothing if it is accepted.
+     * Why {@code value} is invalid for this setting, as the end of a sentence ("must be …"); empty
+     * if it is valid.
      */
     public Optional<String> problem(String value) {
-        return isTaken(value) ? Optional.empty() : Optional.of("must be " + taken() + example());
+        return isValid(value) ? Optional.empty() : Optional.of("must be " + taken() + example());
     }
 
-    private boolean isTaken(String value) {
+    private boolean isValid(String value) {
         return switch (type) {
             case BOOLEAN -> value.equals("true") || value.equals("false");
             case CHOICE -> choices.contains(value);
@@ -124,7 +127,7 @@ public record Setting(
         };
     }
 
-    /** The values it takes, with their bounds and units: "a duration from 10ms to 10m". */
+    /** Describes the valid values, such as "a duration from 10ms to 10m". */
     public String taken() {
         return switch (type) {
             case BOOLEAN -> "true or false";
@@ -147,7 +150,7 @@ public record Setting(
         };
     }
 
-    /** As one would write it, in the largest unit that needs no fraction. */
+    /** Formats a duration in the largest unit that needs no fraction. */
     private static String duration(long millis) {
         return inUnits(millis, "h", "m", "s", "ms");
     }
@@ -174,7 +177,9 @@ public record Setting(
         }
     }
 
-    /** {@code value} as a number, a number of milliseconds or of bytes. */
+    /**
+     * Parses {@code value} into a plain number, milliseconds or bytes; empty if it is malformed.
+     */
     Optional<Long> scalar(String value) {
         try {
             return switch (type) {
@@ -210,7 +215,7 @@ public record Setting(
         };
     }
 
-    /** As {@link #taken}, with a choice as {@code one | another}. */
+    /** Like {@link #taken}, but formats choices as {@code one | another}. */
     public String notation() {
         return type == Type.CHOICE ? String.join(" | ", choices) : taken();
     }

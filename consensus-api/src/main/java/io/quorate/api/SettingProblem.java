@@ -7,22 +7,22 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The problem of a setting whose value is valid by itself: other settings contradict it, or it
- * names something unusable.
+ * A problem with a setting whose value is well-formed: other settings contradict it, or it names
+ * something unusable.
  *
- * @param key the provider's key
+ * @param key the setting's key within its provider
  * @param problem the mistake, as a phrase that follows the key, such as {@code must be more than
  *     other}
  */
 public record SettingProblem(String key, String problem) {
 
-    /** A duration that contradicts other settings: it must be {@code rule}. */
+    /** A problem with a duration, worded as "must be {@code rule}, not" and its current value. */
     public static SettingProblem ofDuration(Settings settings, String key, String rule) {
         long millis = settings.duration(key).toMillis();
         return new SettingProblem(key, "must be " + rule + ", not " + millis + "ms");
     }
 
-    /** The problem that the file of {@code key} cannot be read; empty if it can. */
+    /** A problem if {@code file}, the value of {@code key}, cannot be read; otherwise empty. */
     public static Optional<SettingProblem> ofUnreadable(String key, Path file) {
         return Files.isReadable(file)
                 ? Optional.empty()
@@ -32,9 +32,9 @@ public record SettingProblem(String key, String problem) {
     }
 
     /**
-     * Does nothing if there is no problem.
+     * Throws unless the list is empty.
      *
-     * @throws ConsensusException with {@link ConsensusError.Invalid} that names all there are
+     * @throws ConsensusException with {@link ConsensusError.Invalid} that names all the problems
      */
     public static void refuse(List<SettingProblem> problems) {
         if (!problems.isEmpty()) {

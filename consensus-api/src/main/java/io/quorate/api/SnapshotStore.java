@@ -14,14 +14,14 @@ import java.util.function.BooleanSupplier;
  * of a checkpoint are those of its list of files. Peers only get streams: see {@link
  * #transferable}.
  *
- * <p>Methods block on the disk, so call them on a separate thread. Every method can be called by
- * any thread; a {@link Draft} by one.
+ * <p>Methods block on the disk, so call them on a separate thread. Any thread may call any method
+ * of the store, but a {@link Draft} is for one thread only.
  */
 public interface SnapshotStore {
 
     /**
-     * The current snapshot, if there is one. Its file was found whole when the storage was opened
-     * or when it was made current, unless it {@link #isDamaged}.
+     * The current snapshot, if there is one. Unless {@link #isDamaged} is true, its file was
+     * verified when the storage was opened or when the snapshot became current.
      */
     Optional<SnapshotInfo> current();
 
@@ -35,15 +35,15 @@ public interface SnapshotStore {
 
     /**
      * The current snapshot as a stream, to be offered to a peer. A checkpoint is exported first, in
-     * the background; this call starts that, and is empty until it is done.
+     * the background: this call starts the export, and returns empty until it has finished.
      */
     default Optional<SnapshotInfo> transferable() {
         return current();
     }
 
     /**
-     * Whether an export is being written or was used lately. A new snapshot would end it. Never
-     * blocks.
+     * Whether an export is being written or was read recently. A new snapshot would abort its
+     * transfer. Never blocks.
      */
     default boolean isExporting() {
         return false;
@@ -54,42 +54,42 @@ public interface SnapshotStore {
      *
      * @param position the position of the state
      * @param header see {@link SnapshotInfo#header}
-     * @throws IOException if no file can be made
+     * @throws IOException if the file cannot be created
      */
     Draft create(long position, Bytes header) throws IOException;
 
     /**
-     * Starts to receive a peer's snapshot, or resumes an interrupted reception of the same one,
-     * also after a restart. A reception of another snapshot is dropped.
+     * Starts to receive a peer's snapshot, or resumes an interrupted transfer of the same one, even
+     * after a restart. A partly received different snapshot is deleted.
      *
-     * @throws IOException if no file can be made
+     * @throws IOException if the file cannot be created
      */
     Draft receive(SnapshotInfo info) throws IOException;
 
     /**
-     * A piece of the current snapshot.
+     * Reads a chunk of the current snapshot.
      *
      * @param info as {@link #transferable} has returned it
-     * @param offset from which byte on, 0 to {@link SnapshotInfo#size}
-     * @param bytesMax how much at most
+     * @param offset the first byte to read, from 0 to {@link SnapshotInfo#size}
+     * @param bytesMax the most bytes to read
      * @return the bytes; empty at the end
-     * @throws IOException if it cannot be read, or is no longer there
+     * @throws IOException if it cannot be read, or the snapshot no longer exists
      */
     Bytes read(SnapshotInfo info, long offset, int bytesMax) throws IOException;
 
     /**
-     * The state in the current snapshot, as {@link StateMachine#restore} takes it. The stream
-     * checks the bytes as they pass: at the end it throws if the checksum is wrong, so the data is
-     * valid only after the end was read.
+     * Opens the state in the current snapshot, in the form that {@link StateMachine#restore}
+     * expects. The stream verifies the checksum at its end, and throws if it is wrong, so trust the
+     * data only after reading to the end.
      *
-     * @throws IOException if it cannot be opened, or is no longer there
+     * @throws IOException if it cannot be opened, or the snapshot no longer exists
      */
     InputStream open(SnapshotInfo info) throws IOException;
 
-    /** A snapshot in the making. */
+    /** A snapshot that is being written or received. */
     interface Draft extends AutoCloseable {
 
-        /** Takes the bytes of the state, from {@link #size} on. */
+        /** The stream for the bytes of the state, which continues at offset {@link #size}. */
         OutputStream out();
 
         /**
@@ -106,25 +106,30 @@ public interface SnapshotStore {
             return false;
         }
 
-        /** The number of bytes that it has already, with the files that it has copied. */
+        /** The number of bytes stored so far, including copied checkpoint files. */
         long size();
 
         /**
          * Makes the snapshot durable, then current, in one atomic step.
          *
          * @return the published snapshot
-         * @throws IOException if it cannot be stored, or a received one has another size or
-         *     checksum than announced: it is then removed. The current snapshot does not change
+         * @throws IOException if it cannot be stored, or if a received snapshot differs from its
+         *     announced size or checksum, in which case it is deleted. The current snapshot does
+         *     not change
          */
         SnapshotInfo publish() throws IOException;
 
-        /** Gives it up for good, unless it was published: a reception is not kept either. */
+        /**
+         * Deletes the draft unless it was published. Unlike {@link #close}, this also deletes a
+         * partly received snapshot.
+         */
         default void discard() {
             close();
         }
 
         /**
-         * Drops the draft, unless it was published. A reception is kept, and can be resumed later.
+         * Deletes the draft unless it was published. A partly received snapshot is kept, so that
+         * its transfer can resume.
          */
         @Override
         void close();

@@ -16,10 +16,10 @@ public interface StateMachine extends AutoCloseable {
     /**
      * The position of the newest decision that this state contains, 0 if it has none.
      *
-     * <p>State and position are one: the state holds exactly the decisions up to here, also after a
-     * crash. A crash may set both back, but never below the position of the last snapshot whose
-     * {@link StateSnapshot#writeTo} returned. The engine continues from here, and never applies
-     * this position or an earlier one again.
+     * <p>The state and this position must change atomically: the state contains exactly the
+     * decisions up to this position, even after a crash. A crash may roll both back, but never
+     * below the position of the last snapshot whose {@link StateSnapshot#writeTo} returned. The
+     * engine continues from here, and never applies this position or an earlier one again.
      */
     long lastApplied();
 
@@ -28,37 +28,38 @@ public interface StateMachine extends AutoCloseable {
      * #lastApplied}.
      *
      * <p>The results are a function of the state and the commands alone: no clock, no randomness,
-     * no local setting. A command that cannot be understood has a result too, the same on every
-     * replica; it never throws.
+     * no local setting. An invalid command must not cause an exception; it needs a result too, the
+     * same on every replica.
      *
      * @return one result for each decision, in their order
-     * @throws RuntimeException if the state cannot be kept (a full disk). The group then stops on
-     *     this node; nothing is applied again before a restart
+     * @throws RuntimeException if the state cannot be stored, for example on a full disk. The group
+     *     then stops on this node; nothing is applied again before a restart
      */
     List<Bytes> apply(List<Decision> decisions);
 
     /**
-     * Notes that the group decided up to {@code position} with nothing to apply between {@link
-     * #lastApplied} and there. Storing it is optional: it only spares the engine work at a restart.
+     * Reports that all positions after {@link #lastApplied} up to {@code position} are decided, and
+     * have no command to apply. Storing the position is optional; it only saves the engine work at
+     * a restart.
      */
     default void skipTo(long position) {}
 
     /**
-     * Fixes the present state for a snapshot. Runs on the apply thread, so it must be quick; the
-     * bytes are written later, during further {@link #apply} calls.
+     * Captures the current state for a snapshot. Runs on the apply thread, so it must be quick; the
+     * bytes are written later, concurrently with new {@link #apply} calls.
      */
     StateSnapshot prepareSnapshot();
 
     /**
-     * Replaces the whole state by one that {@link StateSnapshot#writeTo} wrote.
+     * Replaces the entire state with one that {@link StateSnapshot#writeTo} wrote.
      *
-     * <p>All or nothing: when this returns, the state is that of the snapshot, as durable as this
-     * state machine makes its state, and {@link #lastApplied} is {@code position}; when it throws,
-     * the state has not changed.
+     * <p>This must be atomic: when it returns, the state is that of the snapshot, with this state
+     * machine's usual durability, and {@link #lastApplied} is {@code position}; when it throws, the
+     * state has not changed.
      *
      * @param position the position of the snapshot
      * @param in the bytes, checked by the engine; not closed here
-     * @throws IOException if reading or storing fails, or the bytes are no valid state
+     * @throws IOException if reading or storing fails, or the bytes are not a valid state
      */
     void restore(long position, InputStream in) throws IOException;
 

@@ -10,12 +10,15 @@ import java.util.UUID;
  */
 public interface Storage extends AutoCloseable {
 
-    /** Made at random when the storage was made; a wiped node comes back with another one. */
+    /**
+     * A random ID, generated when the storage was created. A node whose data was wiped has a new
+     * one.
+     */
     UUID incarnation();
 
     /**
-     * A random number that was drawn when the storage was opened: distinguishes this opening from
-     * all others.
+     * A random ID, generated each time the storage is opened, which identifies this boot of the
+     * node.
      */
     UUID opening();
 
@@ -26,7 +29,7 @@ public interface Storage extends AutoCloseable {
      * @param listener receives the progress of the log, on a thread of the storage
      * @throws ConsensusException with {@link ConsensusError.Corrupt} or {@link
      *     ConsensusError.StorageFailed}
-     * @throws IllegalStateException if it is open
+     * @throws IllegalStateException if the log is already open
      */
     ReplicaLog openLog(int group, LogListener listener);
 
@@ -34,7 +37,7 @@ public interface Storage extends AutoCloseable {
     SnapshotStore snapshots(int group);
 
     /**
-     * The note that was {@link #putNote put} last for a group.
+     * The metadata record that {@link #putNote} has stored last for a group.
      *
      * @throws ConsensusException with {@link ConsensusError.Corrupt} or {@link
      *     ConsensusError.StorageFailed}
@@ -42,29 +45,30 @@ public interface Storage extends AutoCloseable {
     Optional<Bytes> note(int group);
 
     /**
-     * Replaces the note of a group, a small record beside its log. Durable on return; a crash
-     * leaves the old one or the new one. Blocks on the disk. One call at a time for a group.
+     * Replaces the metadata record of a group, which is stored separately from its log. Blocks
+     * until the record is durable; a crash leaves either the old or the new one. Calls for the same
+     * group must not overlap.
      *
      * @param note at most 16 MiB
      * @throws ConsensusException with {@link ConsensusError.StorageFailed}, {@link
-     *     ConsensusError.TooLarge}, or {@link ConsensusError.DiskFull} if there is no room; the
-     *     previous note then stays
+     *     ConsensusError.TooLarge}, or {@link ConsensusError.DiskFull} if the disk is full; the
+     *     previous record then remains
      */
     void putNote(int group, Bytes note);
 
-    /** Whether it can be {@link #rename given} to an engine of another name. */
+    /** Whether this storage supports {@link #rename}. */
     default boolean isRenamable() {
         return false;
     }
 
     /**
-     * Lets the storage belong to the engine of another name: whoever opens it for the one before is
-     * refused from then on. Durable on return; a crash leaves it to the one or the other. Does
-     * nothing if it belongs to that engine already.
+     * Assigns the storage to another engine, so that opening it for the previous engine fails from
+     * then on. Durable on return; a crash leaves it assigned to one of the two. Does nothing if it
+     * already belongs to that engine.
      *
      * @throws ConsensusException with {@link ConsensusError.StorageFailed}, {@link
-     *     ConsensusError.DiskFull} if it stays for lack of room, or {@link ConsensusError.Invalid}
-     *     if it is not {@link #isRenamable}
+     *     ConsensusError.DiskFull} if a full disk prevents the change, or {@link
+     *     ConsensusError.Invalid} if it is not {@link #isRenamable}
      */
     default void rename(String engine) {
         throw new ConsensusError.Invalid("this storage cannot be given to engine '" + engine + "'")

@@ -3,7 +3,7 @@ package io.quorate.api;
 import java.nio.file.Path;
 
 /**
- * The owner and the place of a storage.
+ * The owner, location and settings of a storage.
  *
  * @param cluster the cluster it belongs to
  * @param node the node it belongs to

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 /** Opens storages of one kind. */
 public interface StorageProvider extends Provider {
 
-    /** Whether synced data survives the end of the process. */
+    /** Whether synced data survives the exit of the process. */
     boolean survivesProcess();
 
     /**
@@ -25,7 +25,7 @@ public interface StorageProvider extends Provider {
      *     there is no such storage, it is in use, or this kind of storage keeps no data
      */
     default Storage openForTrial(StorageContext context) {
-        throw new ConsensusError.Invalid("storage '" + name() + "' keeps nothing to try")
+        throw new ConsensusError.Invalid("storage '" + name() + "' keeps no files for a trial run")
                 .asException();
     }
 
@@ -41,13 +41,13 @@ public interface StorageProvider extends Provider {
      * it open.
      *
      * @param visitor receives every valid record
-     * @throws ConsensusException with {@link ConsensusError.Corrupt} that names the first damaged
-     *     place, {@link ConsensusError.Mismatch} if it is of another format, {@link
-     *     ConsensusError.Invalid} if there is no such storage or it is in use, {@link
-     *     ConsensusError.StorageFailed} if it cannot be read
+     * @throws ConsensusException with {@link ConsensusError.Corrupt} that names the first damage,
+     *     {@link ConsensusError.Mismatch} if it has another format, {@link ConsensusError.Invalid}
+     *     if there is no such storage or it is in use, {@link ConsensusError.StorageFailed} if it
+     *     cannot be read
      */
     default StorageReport inspect(Path directory, StorageReport.RecordVisitor visitor) {
-        throw new ConsensusError.Invalid("storage '" + name() + "' keeps nothing to look at")
+        throw new ConsensusError.Invalid("storage '" + name() + "' keeps no files to inspect")
                 .asException();
     }
 }

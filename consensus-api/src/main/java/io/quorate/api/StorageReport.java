@@ -5,14 +5,14 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * The content of the storage of a node that does not run.
+ * The result of inspecting the storage of a stopped node.
  *
  * @param cluster the cluster it belongs to
  * @param node the node it belongs to
  * @param engine the name of the engine that writes it
- * @param incarnation the random number of the storage, drawn at its creation
+ * @param incarnation see {@link Storage#incarnation}
  * @param files its files, in the order of their names
- * @param groups the content of each group, in their order
+ * @param groups the content of each group, in the order of the group numbers
  */
 public record StorageReport(
         ClusterId cluster,
@@ -23,19 +23,19 @@ public record StorageReport(
         List<GroupReport> groups) {
 
     /**
-     * A file.
+     * One file of the storage.
      *
      * @param name its name in the directory
      * @param bytes its size
-     * @param detail its purpose, for people
+     * @param detail a description of its purpose
      */
     public record FileReport(String name, long bytes, String detail) {}
 
     /**
-     * A group.
+     * The log and the snapshot of one group.
      *
      * @param firstLsn the LSN of the oldest record that is not released
-     * @param lastLsn the LSN of the newest record; less than the oldest if there is none
+     * @param lastLsn the LSN of the newest record; less than {@code firstLsn} if the log is empty
      * @param snapshot its current snapshot
      */
     public record GroupReport(
@@ -46,14 +46,18 @@ public record StorageReport(
         groups = List.copyOf(groups);
     }
 
-    /** Takes the records of a storage, group by group, in their order. */
+    /** Receives the records of a storage, group by group, in the order of their LSNs. */
     public interface RecordVisitor {
-        /** Called first. The engine of this name can describe the records. */
+        /**
+         * Called first, with the name of the engine that wrote the records and can describe them.
+         */
         void onEngine(String engine);
 
         /**
-         * @param file the file that contains it
-         * @param offset its first byte in that file
+         * Receives one record.
+         *
+         * @param file the file that contains the record
+         * @param offset the record's offset in that file
          */
         void onRecord(int group, long lsn, String file, long offset, Bytes record);
     }

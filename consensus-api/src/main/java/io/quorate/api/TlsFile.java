@@ -20,8 +20,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A file with keys or certificates: in PEM, where they may stand between remarks and each other, or
- * in DER. Keys are told apart by their structure, since DER has no labels.
+ * A file with keys or certificates, in DER or PEM. A PEM file may hold several of them, with other
+ * text in between. Key formats are recognized by their structure, since DER has no labels.
  */
 final class TlsFile {
 
@@ -32,7 +32,7 @@ final class TlsFile {
     private final Path path;
     private final String text;
 
-    /** Empty for a file in PEM. */
+    /** The elements of a DER file; empty for a PEM file. */
     private final List<Der> binary;
 
     TlsFile(Path path) throws IOException {
@@ -66,8 +66,8 @@ final class TlsFile {
     }
 
     /**
-     * The private keys, in the only form that the JDK reads. Those in PKCS #1 and SEC 1 do not name
-     * their algorithm, and get that of {@code wanted}.
+     * The private keys in PKCS #8, the only format that the JDK reads. Keys in PKCS #1 and SEC 1 do
+     * not name their algorithm, so they are wrapped with the algorithm of {@code wanted}.
      */
     List<PKCS8EncodedKeySpec> keys(PublicKey wanted) throws IOException {
         Der algorithm = Der.all(wanted.getEncoded()).get(0).parts().get(0);
@@ -92,7 +92,8 @@ final class TlsFile {
             if (elements.isEmpty()) {
                 throw new IOException("its " + block.group(1) + " is damaged; copy the file again");
             }
-            // OpenSSL's settings of trust, which follow such a certificate, may forbid its use.
+            // Skips a certificate with OpenSSL trust settings attached, since they may forbid its
+            // use.
             if (elements.size() == 1 || !block.group(1).startsWith("TRUSTED")) {
                 found.add(elements.get(0));
             }
@@ -108,7 +109,9 @@ final class TlsFile {
         }
     }
 
-    /** What the file has in place of a key, and the way out, as the end of a sentence. */
+    /**
+     * The end of an error message: what the file contains instead of a key, and how to convert it.
+     */
     String insteadOfKey() {
         if (text.contains("-----BEGIN ENCRYPTED PRIVATE KEY-----")
                 || text.contains("Proc-Type: 4,ENCRYPTED")) {
@@ -128,7 +131,7 @@ final class TlsFile {
                 : ": it must be PKCS #8, PKCS #1 or SEC 1, in PEM or DER";
     }
 
-    /** The same for a certificate; empty if there is nothing to say. */
+    /** Like {@link #insteadOfKey} for a certificate; empty if the content is not recognized. */
     String insteadOfCertificate() {
         if (isArchive()) {
             return converted("a PKCS #12 archive", "pkcs12 -nokeys", "crt");

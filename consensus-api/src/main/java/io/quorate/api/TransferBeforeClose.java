@@ -10,7 +10,7 @@ import java.util.function.Function;
 /** The transfer of leadership by a replica that is about to be closed. */
 final class TransferBeforeClose {
 
-    /** A peer that has been silent for longer may be gone. */
+    /** A peer that has been silent for longer may be down. */
     private static final long SILENT_MILLIS_MAX = 1_000;
 
     private TransferBeforeClose() {}
@@ -24,7 +24,8 @@ final class TransferBeforeClose {
     }
 
     /**
-     * Tries the voters in order, until the engine does not refuse one as a node that never leads.
+     * Transfers to the first successor. Moves on to the next only if the engine refuses the target
+     * as invalid, as it does for a node that must never lead.
      */
     static CompletionStage<Boolean> toFirst(
             List<NodeId> successors, Function<NodeId, CompletionStage<Void>> transfer) {

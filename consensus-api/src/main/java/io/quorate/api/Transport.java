@@ -5,39 +5,37 @@ import java.util.List;
 /**
  * Moves envelopes between the nodes of a cluster, without interpreting their payloads.
  *
- * <p>An envelope arrives never, once or several times, in any order. It arrives unchanged: sender
- * and receiver never share bytes, and a damaged envelope is dropped. It is delivered on a thread of
- * the transport, never on the stack of {@link #send}.
+ * <p>Envelopes may be lost, duplicated and reordered, but never altered: sender and receiver never
+ * share bytes, and a damaged envelope is dropped. An envelope is delivered on a thread of the
+ * transport, never on the stack of {@link #send}.
  *
- * <p>Life: created, listeners registered, {@link #start started} once, {@link #close closed} once.
- * Every method can be called by any thread.
+ * <p>Lifecycle: created, listeners registered, {@link #start started} once, {@link #close closed}
+ * once. Every method can be called by any thread.
  */
 public interface Transport extends AutoCloseable {
 
     /**
      * Delivers the envelopes for {@code group} to {@code listener}, on threads of the transport;
-     * for each sender and channel, one call at a time. Envelopes for a group without a listener are
-     * dropped and counted.
+     * calls for the same sender and channel never overlap. Envelopes for a group without a listener
+     * are dropped and counted.
      *
      * @throws IllegalStateException if the group has a listener
      */
     void listen(int group, EnvelopeListener listener);
 
-    /** Ends deliveries to a group. When it returns, no call is running. */
+    /** Stops deliveries to a group. When this returns, its listener is no longer being called. */
     void unlisten(int group);
 
     /**
-     * Listens at its own address and connects to its peers. Peers that cannot be reached do not
-     * stop it: they are tried again for ever.
+     * Listens at its own address and connects to its peers. Unreachable peers do not fail the
+     * start; the transport keeps retrying them.
      *
      * @throws ConsensusException with {@link ConsensusError.Invalid} if it cannot listen; the
-     *     message carries the address
+     *     message contains the address
      */
     void start();
 
-    /**
-     * The address it listens at, with the port it was given; the configured one before the start.
-     */
+    /** The listening address, with the actual port. Before the start, the configured address. */
     String address();
 
     /**
@@ -48,16 +46,16 @@ public interface Transport extends AutoCloseable {
      *     True does not guarantee the delivery
      * @throws ConsensusException with {@link ConsensusError.TooLarge} if the payload exceeds {@link
      *     #payloadBytesMax}: it could never arrive
-     * @throws IllegalArgumentException if the envelope names another sender than this node
+     * @throws IllegalArgumentException if the envelope names a sender other than this node
      */
     boolean send(Channel channel, Envelope envelope);
 
-    /** The largest payload that can be sent. */
+    /** The size of the largest payload that can be sent. */
     int payloadBytesMax();
 
     /**
-     * Replaces the list of peers. New peers are connected, those left out are disconnected, those
-     * with a new address are connected there. This node itself may be in the list.
+     * Replaces the list of peers. The transport connects to new peers, disconnects from removed
+     * ones, and reconnects to those whose address has changed. The list may include this node.
      */
     void updatePeers(List<Member> members);
 

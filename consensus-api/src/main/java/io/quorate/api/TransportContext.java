@@ -6,9 +6,9 @@ import java.util.List;
  * Everything that a transport is given.
  *
  * @param handshake the identity of this node
- * @param listenAddress where to listen, in the transport's own notation; port 0 takes a free one
- * @param peers the first list of peers; this node itself may be in it
- * @param limits its bounds
+ * @param listenAddress where to listen, in the transport's own notation; port 0 selects a free port
+ * @param peers the initial peers; the list may include this node
+ * @param limits the limits for payloads and queues
  * @param settings the provider's own settings
  */
 public record TransportContext(

@@ -1,15 +1,15 @@
 package io.quorate.api;
 
 /**
- * Bounds that hold for every transport.
+ * The limits that every transport enforces.
  *
- * @param payloadBytesMax the largest payload
- * @param queueEnvelopesMax envelopes waiting for one peer on one channel
- * @param queueBytesMax bytes of their payloads
+ * @param payloadBytesMax the size of the largest payload
+ * @param queueEnvelopesMax the most envelopes in the send queue of one peer and channel
+ * @param queueBytesMax the largest total size of the payloads in that queue
  */
 public record TransportLimits(int payloadBytesMax, int queueEnvelopesMax, long queueBytesMax) {
 
-    /** 8 MiB a payload; 8,192 envelopes with 64 MiB waiting. */
+    /** Payloads of up to 8 MiB; queues of 8,192 envelopes with 64 MiB in total. */
     public static final TransportLimits DEFAULT = new TransportLimits(8 << 20, 8_192, 64L << 20);
 
     public TransportLimits {

@@ -3,33 +3,33 @@ package io.quorate.api;
 import java.util.List;
 import java.util.Optional;
 
-/** Makes transports of one kind. */
+/** Creates transports of one kind. */
 public interface TransportProvider extends Provider {
 
-    /** Whether nodes in different processes can reach each other by it. */
+    /** Whether nodes in different processes can communicate over this transport. */
     boolean crossesProcesses();
 
     /**
-     * The mistake in {@code address} as the address of a node, to report it before anything starts;
-     * empty if the notation is right.
+     * Why {@code address} is not a valid node address for this transport; empty if it is valid.
+     * Checked before anything starts.
      */
     default Optional<String> addressProblem(String address) {
         return Optional.empty();
     }
 
     /**
-     * The problems of the files in the settings for the node {@code self}: they cannot be read, or
-     * do not fit this node. Reads the files, and keeps nothing.
+     * Finds files named in the settings that the node {@code self} cannot read or use, such as
+     * another node's certificate. Reads the files, but keeps nothing open.
      */
     default List<SettingProblem> fileProblems(Settings settings, ClusterId cluster, NodeId self) {
         return List.of();
     }
 
     /**
-     * Makes a transport, not yet running.
+     * Creates a transport without starting it.
      *
-     * @throws ConsensusException with {@link ConsensusError.Invalid} if the address or settings
-     *     make no sense
+     * @throws ConsensusException with {@link ConsensusError.Invalid} if the address or the settings
+     *     are invalid
      */
     Transport create(TransportContext context);
 }

@@ -1,8 +1,9 @@
 /**
  * The contracts between an engine, a transport, a storage and a state machine.
  *
- * <p>Words are neutral on purpose: a <em>position</em> is a place in the one sequence of decisions
- * of a group, an <em>epoch</em> numbers the times of leaders, <em>decided</em> means that no
+ * <p>The terms are independent of any protocol. A <em>position</em> is an index in a group's
+ * sequence of decisions (Raft's log index, a Paxos slot). An <em>epoch</em> numbers a period of
+ * leadership (Raft's term, a Paxos ballot). <em>Decided</em> (committed, chosen) means that no
  * failure within the engine's fault model can undo it. Nothing here assumes contiguous replication,
  * a majority, or that there is a leader at all.
  */

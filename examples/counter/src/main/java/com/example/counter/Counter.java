@@ -12,7 +12,10 @@ import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A number to which commands add. It is in memory: a restart brings it back from the log. */
+/**
+ * A counter; each command is a number to add. It is kept in memory, and rebuilt from the snapshot
+ * and the log after a restart.
+ */
 final class Counter implements StateMachine {
 
     private long value;
@@ -38,7 +41,7 @@ final class Counter implements StateMachine {
         return results;
     }
 
-    /** What is no number adds nothing, on every replica. */
+    /** An invalid command adds 0, on every replica alike. */
     private static long added(Bytes command) {
         try {
             return Long.parseLong(command.toUtf8());

@@ -17,7 +17,8 @@ public final class CounterMain {
     private CounterMain() {}
 
     /**
-     * @param arguments the number of this replica, its folder, and the addresses of all, in order
+     * @param arguments this replica's ID, its folder, and the addresses of all replicas in the
+     *     order of their IDs
      */
     public static void main(String[] arguments) throws InterruptedException {
         NodeId self = NodeId.parse(arguments[0]);

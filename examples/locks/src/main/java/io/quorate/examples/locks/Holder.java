@@ -6,7 +6,7 @@ import java.util.Optional;
 /**
  * The holder of a lock.
  *
- * @param owner its name
+ * @param owner the holder's name
  * @param token a fencing token, which grows with every lock that is granted: the protected resource
  *     can refuse a holder whose token is older than one that it has seen
  */

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A request to the table of locks; encoded as three words of text. */
+/** A command for the lock table, encoded as three words of text. */
 record LockCommand(Verb verb, String lock, String owner) {
 
     private static final Pattern WORD = Pattern.compile("\\S{1,200}");
@@ -33,7 +33,10 @@ record LockCommand(Verb verb, String lock, String owner) {
         return Bytes.utf8(verb.name().toLowerCase(Locale.ROOT) + " " + lock + " " + owner);
     }
 
-    /** Empty if the text is not valid: a newer version of this program may have written it. */
+    /**
+     * Decodes a command; empty if it is not valid, since a newer version of this program may have
+     * written it.
+     */
     static Optional<LockCommand> decoded(Bytes bytes) {
         Matcher text = TEXT.matcher(bytes.toUtf8());
         return text.matches()

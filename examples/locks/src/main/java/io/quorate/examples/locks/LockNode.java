@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** One replica of the table of locks. */
+/** One replica of the lock table. */
 public final class LockNode implements AutoCloseable {
 
     private final LockTable table = new LockTable();
@@ -18,26 +18,28 @@ public final class LockNode implements AutoCloseable {
     /**
      * Starts a replica, on the engine and the transport that are on the class path.
      *
-     * @param members all replicas, this one too; the same on each of them
-     * @param folder where it keeps its log; for it alone
+     * @param members all replicas, including this one; the list must be the same on each
+     * @param folder the directory for this replica's log, which nothing else may use
      */
     public LockNode(NodeId self, List<Member> members, Path folder) {
         replica = Replica.builder(self, members, folder, table).cluster("locks").start();
     }
 
     /**
-     * Gives a lock to {@code owner} if it is free. May be repeated, whatever the outcome.
+     * Grants a lock to {@code owner} if it is free. Safe to retry after any outcome.
      *
-     * @return the holder after that; fails if this replica does not lead, or the outcome is unknown
+     * @return the holder after the command; fails if this replica does not lead, or the outcome is
+     *     unknown
      */
     public CompletionStage<Optional<Holder>> lock(String lock, String owner) {
         return propose(new LockCommand(LockCommand.Verb.LOCK, lock, owner));
     }
 
     /**
-     * Takes a lock from {@code owner} if it holds it. May be repeated, whatever the outcome.
+     * Releases a lock if {@code owner} holds it. Safe to retry after any outcome.
      *
-     * @return the holder after that; fails if this replica does not lead, or the outcome is unknown
+     * @return the holder after the command; fails if this replica does not lead, or the outcome is
+     *     unknown
      */
     public CompletionStage<Optional<Holder>> unlock(String lock, String owner) {
         return propose(new LockCommand(LockCommand.Verb.UNLOCK, lock, owner));
@@ -48,7 +50,7 @@ public final class LockNode implements AutoCloseable {
                 .thenApply(result -> Holder.decoded(result.orElseThrow().result()));
     }
 
-    /** The present holder of a lock, never an earlier one; any replica can be asked. */
+    /** Reads the current holder of a lock. The read is linearizable, and works on any replica. */
     public CompletionStage<Optional<Holder>> holder(String lock) {
         return replica.read(() -> table.holder(lock));
     }

@@ -17,7 +17,7 @@ import java.util.TreeMap;
 
 /**
  * The locks and their holders: the replicated state. It is only in memory; after a restart the
- * engine brings it back from its snapshot and its log.
+ * engine rebuilds it from its snapshot and its log.
  */
 final class LockTable implements StateMachine {
 
@@ -85,7 +85,9 @@ final class LockTable implements StateMachine {
         // There is nothing to release.
     }
 
-    /** The table at one position; it is written while the table itself goes on. */
+    /**
+     * A copy of the table at one position, which is written while new commands change the original.
+     */
     private record Copy(long position, Map<String, Holder> holders) implements StateSnapshot {
 
         @Override

@@ -16,10 +16,10 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
-/** Runs one replica, and does what the lines of the standard input say. */
+/** Runs one replica, and executes one command for each line of the standard input. */
 public final class LocksMain {
 
-    private static final long LOOK_AGAIN_MILLIS = 50;
+    private static final long POLL_MILLIS = 50;
 
     private final LockNode node;
     private final PrintStream out;
@@ -30,7 +30,8 @@ public final class LocksMain {
     }
 
     /**
-     * @param arguments the number of this replica, its folder, and the addresses of all, in order
+     * @param arguments this replica's ID, its folder, and the addresses of all replicas in the
+     *     order of their IDs
      */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         if (arguments.length < 3) {
@@ -49,17 +50,17 @@ public final class LocksMain {
 
     private void run() throws IOException, InterruptedException {
         while (node.status().leader().isEmpty()) {
-            Thread.sleep(LOOK_AGAIN_MILLIS);
+            Thread.sleep(POLL_MILLIS);
         }
         out.println("node " + node.status().leader().orElseThrow() + " leads");
         BufferedReader in =
                 new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = in.readLine(); line != null; line = in.readLine()) {
-            answer(line.strip().split("\\s+", -1));
+            execute(line.strip().split("\\s+", -1));
         }
     }
 
-    private void answer(String[] words) {
+    private void execute(String[] words) {
         switch (words[0] + "/" + words.length) {
             case "lock/3" -> print(words[1], () -> node.lock(words[1], words[2]));
             case "unlock/3" -> print(words[1], () -> node.unlock(words[1], words[2]));
@@ -68,9 +69,9 @@ public final class LocksMain {
         }
     }
 
-    private void print(String lock, Supplier<CompletionStage<Optional<Holder>>> question) {
+    private void print(String lock, Supplier<CompletionStage<Optional<Holder>>> request) {
         try {
-            Optional<Holder> holder = question.get().toCompletableFuture().join();
+            Optional<Holder> holder = request.get().toCompletableFuture().join();
             out.println(
                     holder.map(h -> lock + " is held by " + h.owner() + ", token " + h.token())
                             .orElse(lock + " is free"));

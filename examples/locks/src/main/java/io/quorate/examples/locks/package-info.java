@@ -1,3 +1,5 @@
-/** An application that embeds an engine and a transport: locks, replicated. */
+/**
+ * A replicated lock service, as an example of an application that embeds an engine and a transport.
+ */
 @org.jspecify.annotations.NullMarked
 package io.quorate.examples.locks;
