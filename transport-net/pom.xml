@@ -12,7 +12,7 @@
 
   <artifactId>transport-net</artifactId>
   <name>Quorate network transports' common part</name>
-  <description>What every transport between processes needs, whatever it speaks.</description>
+  <description>The parts that all transports between processes share, whatever their wire format.</description>
 
   <dependencies>
     <dependency>

@@ -37,7 +37,7 @@ public final class MockCodec implements MessageCodec<MockMessage> {
         } else {
             out = encodeAppend((Append) message);
         }
-        return Bytes.wrap(out.array());
+        return Bytes.wrap(out.array(), out.arrayOffset(), out.position());
     }
 
     private static ByteBuffer encodeAppend(Append append) {

@@ -10,12 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Messages as bytes. {@link Stored} is a position; {@link Commands} are two positions, and each
- * command behind its length.
+ * Encodes {@link Stored} as one position, and {@link Commands} as two positions followed by
+ * length-prefixed commands.
  */
 final class PrimaryCodec implements MessageCodec<PrimaryMessage> {
 
-    /** The most bytes around a command that is alone in its message. */
+    /** The bytes that a message adds to a single command. */
     static final int OVERHEAD_BYTES = 2 * Long.BYTES + Integer.BYTES;
 
     @Override
@@ -56,7 +56,7 @@ final class PrimaryCodec implements MessageCodec<PrimaryMessage> {
             }
             return new Commands(first, commands, decided);
         } catch (BufferUnderflowException e) {
-            throw new IllegalArgumentException("a message that is cut short", e);
+            throw new IllegalArgumentException("the message is truncated", e);
         }
     }
 }

@@ -22,7 +22,7 @@ import java.util.TreeMap;
  * The primary gives each command its position, and sends it to the backups. A command is decided
  * when a majority has it on disk.
  *
- * <p>Invariant: record n of the log is the command at position n. So the log is never cut.
+ * <p>Invariant: record n of the log is the command at position n. The log is never truncated.
  */
 final class PrimaryCore implements PlainCore<PrimaryMessage> {
 
@@ -37,19 +37,19 @@ final class PrimaryCore implements PlainCore<PrimaryMessage> {
     private final int messageBytesMax;
     private final List<Bytes> log = new ArrayList<>();
 
-    /** What each backup has on disk, and what was sent to it. */
+    /** For each backup, the last position on its disk and the last one sent to it. */
     private final TreeMap<NodeId, Progress> backups = new TreeMap<>();
 
     private long durable;
     private long decided;
-    private long toldDecided;
+    private long primaryDecided;
     private long ticks;
-    private long heardAt = -1;
+    private long contactTick = -1;
 
     private static final class Progress {
         private long stored;
         private long sent;
-        private long heardAt = -1;
+        private long contactTick = -1;
     }
 
     PrimaryCore(CoreContext context, int messageBytesMax) {
@@ -68,7 +68,7 @@ final class PrimaryCore implements PlainCore<PrimaryMessage> {
         return self.equals(primary);
     }
 
-    // ---- the start ----
+    // ---- recovery ----
 
     @Override
     public void replay(long lsn, Bytes record) {
@@ -94,7 +94,9 @@ final class PrimaryCore implements PlainCore<PrimaryMessage> {
         effects.assign(id, log.size(), EPOCH);
     }
 
-    /** Here and not in each step, so that the commands of a batch travel together. */
+    /**
+     * Sends at the end of a batch rather than in each step, so that its commands share a message.
+     */
     @Override
     public void batchEnded(Effects<PrimaryMessage> effects) {
         backups.forEach(
@@ -118,12 +120,12 @@ final class PrimaryCore implements PlainCore<PrimaryMessage> {
             commands.add(command);
         }
         backup.sent += commands.size();
-        // With send, a crash could take commands that backups have: others would get their
-        // positions.
+        // With a plain send, a crash could lose commands that backups already have, and the primary
+        // would then give their positions to other commands.
         effects.sendWhenDurable(node, new Commands(first, commands, decided));
     }
 
-    /** Messages get lost: what a backup has not confirmed is sent again. */
+    /** Messages may be lost, so each heartbeat resends what a backup has not acknowledged. */
     @Override
     public void onTick(Effects<PrimaryMessage> effects) {
         ticks++;
@@ -139,7 +141,7 @@ final class PrimaryCore implements PlainCore<PrimaryMessage> {
     private void onStored(NodeId from, long position, Effects<PrimaryMessage> effects) {
         Progress backup = backups.get(from);
         if (backup != null) {
-            backup.heardAt = ticks;
+            backup.contactTick = ticks;
             backup.stored = Math.max(backup.stored, position);
             decide(effects);
         }
@@ -148,8 +150,8 @@ final class PrimaryCore implements PlainCore<PrimaryMessage> {
     // ---- a backup ----
 
     private void onCommands(Commands sent, Effects<PrimaryMessage> effects) {
-        heardAt = ticks;
-        toldDecided = Math.max(toldDecided, sent.decided());
+        contactTick = ticks;
+        primaryDecided = Math.max(primaryDecided, sent.decided());
         long position = sent.first();
         for (Bytes command : sent.commands()) {
             if (position == log.size() + 1) {
@@ -157,14 +159,14 @@ final class PrimaryCore implements PlainCore<PrimaryMessage> {
             }
             position++;
         }
-        // The primary counts on it, so it must not leave before the log is synced.
+        // The primary relies on this acknowledgement, so it must wait for the sync.
         effects.sendWhenDurable(primary, new Stored(log.size()));
         decide(effects);
     }
 
     // ---- both ----
 
-    /** A record must not be empty, and a command may be. */
+    /** Prefixes the command with one byte, since a command may be empty but a record must not. */
     private void append(Bytes command, Effects<PrimaryMessage> effects) {
         log.add(command);
         effects.append(COMMAND.concat(command));
@@ -189,14 +191,14 @@ final class PrimaryCore implements PlainCore<PrimaryMessage> {
     public void onApplied(long position, Effects<PrimaryMessage> effects) {}
 
     private void decide(Effects<PrimaryMessage> effects) {
-        long upTo = leads() ? storedByMajority() : Math.min(toldDecided, durable);
+        long upTo = leads() ? storedByMajority() : Math.min(primaryDecided, durable);
         while (decided < upTo) {
             decided++;
             effects.decide(decided, EPOCH, log.get((int) decided - 1));
         }
     }
 
-    /** The primary counts itself like all others: by what is on its disk. */
+    /** The last position that is on the disks of a majority, which must include the primary. */
     private long storedByMajority() {
         List<Long> stored = new ArrayList<>(List.of(durable));
         for (NodeId voter : members.voters()) {
@@ -208,14 +210,14 @@ final class PrimaryCore implements PlainCore<PrimaryMessage> {
         return Math.min(durable, stored.get((stored.size() - 1) / 2));
     }
 
-    /** Nobody but the primary acknowledges writes, so it knows all of them. */
+    /** Only the primary acknowledges writes, so it can serve reads without asking the backups. */
     @Override
     public void onReadRequested(long id, ReadMode mode, Effects<PrimaryMessage> effects) {
         if (leads()) {
             effects.releaseRead(id, log.size());
         } else if (mode instanceof ReadMode.Stale stale
-                && heardAt >= 0
-                && (ticks - heardAt) * tickMillis <= stale.bound().toMillis()) {
+                && contactTick >= 0
+                && (ticks - contactTick) * tickMillis <= stale.bound().toMillis()) {
             effects.releaseRead(id, decided);
         } else {
             effects.refuse(id, new ConsensusError.NotLeader(members.member(primary)));
@@ -233,9 +235,9 @@ final class PrimaryCore implements PlainCore<PrimaryMessage> {
         for (var member : members.members()) {
             if (!member.id().equals(self)) {
                 Progress backup = backups.get(member.id());
-                long heard = backup == null ? heardFrom(member.id()) : backup.heardAt;
+                long contact = backup == null ? lastContact(member.id()) : backup.contactTick;
                 long matched = backup == null ? -1 : backup.stored;
-                long silent = heard < 0 ? -1 : ticks - heard;
+                long silent = contact < 0 ? -1 : ticks - contact;
                 peers.add(new EngineStatus.Peer(member.id(), matched, silent));
             }
         }
@@ -243,8 +245,8 @@ final class PrimaryCore implements PlainCore<PrimaryMessage> {
         return new CoreStatus(role, leads(), Optional.of(primary), EPOCH, decided, members, peers);
     }
 
-    private long heardFrom(NodeId peer) {
-        return peer.equals(primary) ? heardAt : -1;
+    private long lastContact(NodeId peer) {
+        return peer.equals(primary) ? contactTick : -1;
     }
 
     @Override

@@ -9,7 +9,7 @@ import io.quorate.runtime.host.ReplicaEngine;
 import java.time.Duration;
 import java.util.Set;
 
-/** Makes engines whose first voter leads for ever. */
+/** Creates engines in which the first voter always leads. */
 public final class PrimaryEngineProvider implements EngineProvider {
 
     private static final Duration TICK = Duration.ofMillis(10);

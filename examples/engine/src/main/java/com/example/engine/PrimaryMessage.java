@@ -3,11 +3,11 @@ package com.example.engine;
 import io.quorate.api.Bytes;
 import java.util.List;
 
-/** What the primary and its backups say to each other. */
+/** The messages between the primary and its backups. */
 sealed interface PrimaryMessage {
 
     /**
-     * The primary sends commands, or none to show that it is there.
+     * Commands from the primary; a heartbeat if there are none.
      *
      * @param first the position of the first command
      * @param commands consecutive commands

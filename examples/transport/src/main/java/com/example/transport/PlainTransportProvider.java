@@ -13,7 +13,7 @@ import io.quorate.transport.net.NetTransport;
 import java.util.List;
 import java.util.Optional;
 
-/** Makes transports on plain sockets. Addresses are {@code host:port}. */
+/** Creates transports on plain sockets. Addresses are {@code host:port}. */
 public final class PlainTransportProvider implements TransportProvider {
 
     @Override

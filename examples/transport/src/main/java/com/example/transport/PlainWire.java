@@ -13,13 +13,13 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.UUID;
 
-/** What goes over a connection: a greeting each way, then envelopes and beats. */
+/** The wire format: a greeting in each direction, then envelopes and keep-alives. */
 final class PlainWire {
 
     static final byte KEEPALIVE = 0;
     static final byte ENVELOPE = 1;
 
-    /** The most bytes around a payload. */
+    /** The size of the header in front of each payload. */
     static final int ENVELOPE_BYTES = 14;
 
     private static final int GREETING_BYTES_MAX = 1_024;
@@ -27,9 +27,10 @@ final class PlainWire {
     private PlainWire() {}
 
     /**
-     * The first message of a side.
+     * The first message that each side sends.
      *
-     * @param text the channel that the caller wants, or why the called side refuses
+     * @param text from the caller, the name of the channel; from the called side, its reason for a
+     *     refusal, or empty
      */
     record Hello(Greeting greeting, String text) {}
 
@@ -52,7 +53,10 @@ final class PlainWire {
         out.flush();
     }
 
-    /** Reads a stranger's first bytes: few, and checked before they are used. */
+    /**
+     * Reads a greeting. The sender is not trusted yet, so the size is limited and each field
+     * checked.
+     */
     static Hello readHello(DataInputStream in) throws IOException {
         int size = in.readInt();
         if (size < 0 || size > GREETING_BYTES_MAX) {
@@ -86,7 +90,7 @@ final class PlainWire {
         envelope.payload().writeTo(out);
     }
 
-    /** Reads what follows {@link #ENVELOPE}. The greetings have told who sends to whom. */
+    /** Reads an envelope after its type byte. Sender and receiver are known from the handshake. */
     static Envelope readEnvelope(DataInputStream in, NodeId from, Handshake self)
             throws IOException {
         int group = in.readInt();

@@ -7,9 +7,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A task that an event loop repeats. All tasks with the same interval run at the same moments, so
- * an idle node wakes up once for the tasks of all its connections. The first interval is a part of
- * one.
+ * Repeats a task on an event loop, at the multiples of its interval. All timers with the same
+ * interval therefore fire together, and an idle node wakes up once for all its connections. The
+ * first run comes after less than a full interval.
  */
 final class AlignedTimer {
 
@@ -18,7 +18,7 @@ final class AlignedTimer {
     private final long intervalNanos;
     private final Runnable task;
     private @Nullable ScheduledFuture<?> next;
-    private boolean ended;
+    private boolean stopped;
 
     private AlignedTimer(
             ScheduledExecutorService loop, LongSupplier clock, long intervalNanos, Runnable task) {
@@ -28,22 +28,22 @@ final class AlignedTimer {
         this.task = task;
     }
 
-    static AlignedTimer begin(ScheduledExecutorService loop, long intervalNanos, Runnable task) {
-        return begin(loop, System::nanoTime, intervalNanos, task);
+    static AlignedTimer start(ScheduledExecutorService loop, long intervalNanos, Runnable task) {
+        return start(loop, System::nanoTime, intervalNanos, task);
     }
 
     /**
-     * @param clock the time in nanoseconds
+     * @param clock returns the time in nanoseconds
      */
-    static AlignedTimer begin(
+    static AlignedTimer start(
             ScheduledExecutorService loop, LongSupplier clock, long intervalNanos, Runnable task) {
-        AlignedTimer begun = new AlignedTimer(loop, clock, intervalNanos, task);
-        begun.schedule();
-        return begun;
+        AlignedTimer timer = new AlignedTimer(loop, clock, intervalNanos, task);
+        timer.schedule();
+        return timer;
     }
 
     private synchronized void schedule() {
-        if (!ended) {
+        if (!stopped) {
             long since = Math.floorMod(clock.getAsLong(), intervalNanos);
             next = loop.schedule(this::run, intervalNanos - since, TimeUnit.NANOSECONDS);
         }
@@ -54,9 +54,9 @@ final class AlignedTimer {
         schedule();
     }
 
-    /** Any thread. */
-    synchronized void end() {
-        ended = true;
+    /** Stops the timer. Any thread may call this. */
+    synchronized void stop() {
+        stopped = true;
         if (next != null) {
             next.cancel(false);
         }

@@ -5,12 +5,13 @@ import io.grpc.ServerStreamTracer;
 import io.grpc.Status;
 
 /**
- * Bounds the calls to health and reflection. Everybody may call these without a handshake, and they
- * need few bytes. The bound of a single message is that of the whole server.
+ * Limits the size of calls to the health and reflection services. Anyone may call these without a
+ * handshake, and they need only a few bytes, but gRPC's own message limit applies to the entire
+ * server and must fit the largest batch.
  */
 final class AnonymousCallLimit extends ServerStreamTracer.Factory {
 
-    /** Bytes of all messages of one call. */
+    /** The limit for all messages of one call together. */
     static final int BYTES_MAX = 16 << 10;
 
     private static final ServerStreamTracer UNBOUNDED = new ServerStreamTracer() {};
@@ -18,7 +19,7 @@ final class AnonymousCallLimit extends ServerStreamTracer.Factory {
     private final String unbounded;
 
     /**
-     * Bounds all calls but those of one service.
+     * Limits the calls of all services except one.
      *
      * @param service the service that needs a handshake before it reads anything
      */
@@ -34,7 +35,7 @@ final class AnonymousCallLimit extends ServerStreamTracer.Factory {
     private static final class Bounded extends ServerStreamTracer {
         private long bytes;
 
-        /** An exception here ends the call while the message is still on its way. */
+        /** Throwing here aborts the call before the entire message has been buffered. */
         @Override
         public void inboundWireSize(long more) {
             bytes += more;

@@ -12,11 +12,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads the batches of one sender. Its memory is proportional to the size of a batch, even if the
- * content is malicious.
+ * Decodes the batches of one sender. Its memory use is proportional to the size of a batch, even if
+ * the content is malicious.
  *
- * <p>Unknown fields are skipped, and groups are refused; if a field comes twice, the last one
- * counts. For one thread at a time.
+ * <p>Unknown fields are skipped, and Protobuf's group fields are rejected. If a field occurs twice,
+ * the last value counts. Not thread-safe.
  */
 final class BatchReader {
 
@@ -24,7 +24,7 @@ final class BatchReader {
     private final NodeId from;
     private final NodeId to;
     private final int payloadBytesMax;
-    private long asked;
+    private long ping;
 
     BatchReader(ClusterId cluster, NodeId from, NodeId to, int payloadBytesMax) {
         this.cluster = cluster;
@@ -36,7 +36,7 @@ final class BatchReader {
     /**
      * The envelopes in {@code batch}, whose payloads share its bytes.
      *
-     * @throws InvalidProtocolBufferException if it is no batch, or an invalid one
+     * @throws InvalidProtocolBufferException if the bytes are not a valid batch
      */
     List<Envelope> read(byte[] batch) throws InvalidProtocolBufferException {
         try {
@@ -48,17 +48,17 @@ final class BatchReader {
         }
     }
 
-    /** The question in the batch that was read last; 0 if there is none. */
-    long asked() {
-        return asked;
+    /** The ping in the batch that was read last; 0 if it had none. */
+    long ping() {
+        return ping;
     }
 
     private List<Envelope> read(byte[] batch, CodedInputStream in) throws IOException {
-        asked = 0;
+        ping = 0;
         List<Envelope> envelopes = new ArrayList<>();
         for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
             if (tag == Wire.ASKED_TAG) {
-                asked = in.readFixed64();
+                ping = in.readFixed64();
                 continue;
             }
             if (tag != Wire.ITEMS_TAG) {
@@ -118,7 +118,7 @@ final class BatchReader {
         in.skipField(tag);
     }
 
-    /** The sender, for messages to people. */
+    /** Names the sender, for log messages. */
     @Override
     public String toString() {
         return "node " + from;

@@ -11,20 +11,22 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.List;
 
-/** A batch on its way out: written once, straight from the payloads. */
+/** An outgoing batch. gRPC drains it once, which encodes it directly from the payloads. */
 final class BatchStream extends InputStream implements Drainable, KnownLength {
 
-    /** Six numbers of five bytes at most, and their tags. */
+    /** An upper bound for the tags and varints that precede a payload. */
     private static final int HEAD_BYTES_MAX = 40;
 
-    /** Small pieces are gathered before they are written: each write costs gRPC some work. */
+    /**
+     * Small writes are combined into chunks of this size, because each write to gRPC has a cost.
+     */
     private static final int CHUNK_BYTES = 4 << 10;
 
-    /** A tag and a number. */
-    private static final int ASKED_BYTES = 1 + Long.BYTES;
+    /** The size of the ping field: a tag and a fixed64. */
+    private static final int PING_BYTES = 1 + Long.BYTES;
 
     private final List<Envelope> batch;
-    private final long asked;
+    private final long ping;
     private final int size;
     private boolean drained;
 
@@ -32,15 +34,15 @@ final class BatchStream extends InputStream implements Drainable, KnownLength {
         this(batch, 0);
     }
 
-    /** A question to the other side, which carries no envelopes. */
-    static BatchStream asking(long asked) {
-        return new BatchStream(List.of(), asked);
+    /** A batch without envelopes, which carries a ping for the other side to echo. */
+    static BatchStream ping(long ping) {
+        return new BatchStream(List.of(), ping);
     }
 
-    private BatchStream(List<Envelope> batch, long asked) {
+    private BatchStream(List<Envelope> batch, long ping) {
         this.batch = batch;
-        this.asked = asked;
-        int bytes = asked == 0 ? 0 : ASKED_BYTES;
+        this.ping = ping;
+        int bytes = ping == 0 ? 0 : PING_BYTES;
         for (Envelope envelope : batch) {
             bytes = Math.addExact(bytes, Wire.itemBytes(envelope));
         }
@@ -68,19 +70,19 @@ final class BatchStream extends InputStream implements Drainable, KnownLength {
             }
         }
         target.write(chunk, 0, end);
-        if (asked != 0) {
+        if (ping != 0) {
             target.write(
-                    ByteBuffer.allocate(ASKED_BYTES)
+                    ByteBuffer.allocate(PING_BYTES)
                             .order(ByteOrder.LITTLE_ENDIAN)
                             .put((byte) Wire.ASKED_TAG)
-                            .putLong(asked)
+                            .putLong(ping)
                             .array());
         }
         drained = true;
         return size;
     }
 
-    /** Encodes everything before the payload's bytes, and returns the end of it. */
+    /** Encodes everything before the payload's bytes, and returns the index after it. */
     private static int encodeHead(Envelope envelope, byte[] head, int start) {
         int at = varint(head, start, Wire.ITEMS_TAG);
         at = varint(head, at, Wire.itemContentBytes(envelope));
@@ -90,7 +92,7 @@ final class BatchStream extends InputStream implements Drainable, KnownLength {
         return field(head, at, Wire.PAYLOAD_TAG, envelope.payload().size());
     }
 
-    /** Zeros are left out, as Protobuf does. */
+    /** Omits a field whose value is 0, as Protobuf does. */
     private static int field(byte[] head, int at, int tag, int value) {
         return value == 0 ? at : varint(head, varint(head, at, tag), value);
     }

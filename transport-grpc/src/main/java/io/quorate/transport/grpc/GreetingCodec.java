@@ -10,10 +10,10 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Greetings as gRPC carries them: in the headers, and in the trailers of a refusal. */
+/** Encodes greetings as gRPC metadata: for the headers of a call, or the trailers of a refusal. */
 final class GreetingCodec {
 
-    /** Larger ones are ignored. */
+    /** A larger greeting is treated as missing. */
     static final int BYTES_MAX = 1_024;
 
     private static final Metadata.Key<byte[]> KEY =

@@ -8,11 +8,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parts that all connections of a running transport share.
+ * The objects that all connections of a running transport share.
  *
- * @param node this node
- * @param tls the encryption; null for none
- * @param threads the threads
+ * @param node this node's identity, settings and limits
+ * @param tls null for no encryption
+ * @param threads the event loops and workers
  */
 record GrpcContext(LocalNode node, @Nullable Tls tls, GrpcThreads threads) {
 

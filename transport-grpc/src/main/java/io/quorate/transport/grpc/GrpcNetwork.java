@@ -16,9 +16,7 @@ final class GrpcNetwork implements Network {
     private final @Nullable Tls tls;
 
     /**
-     * Not yet running.
-     *
-     * @param tls how to encrypt; null if not at all
+     * @param tls null for no encryption
      */
     GrpcNetwork(@Nullable Tls tls) {
         this.tls = tls;
@@ -27,29 +25,29 @@ final class GrpcNetwork implements Network {
     @Override
     public Running start(HostPort address, Inbound inbound) {
         GrpcThreads threads = new GrpcThreads(inbound.local());
-        GrpcContext local = new GrpcContext(inbound.local(), tls, threads);
+        GrpcContext context = new GrpcContext(inbound.local(), tls, threads);
         try {
-            PeerServer server = new PeerServer(local, address, new PeerCalls(local, inbound));
-            return new Started(local, server, scheduleReload(local));
+            PeerServer server = new PeerServer(context, address, new PeerCalls(context, inbound));
+            return new Started(context, server, scheduleReload(context));
         } catch (RuntimeException e) {
             threads.close(System.nanoTime() + TimeUnit.SECONDS.toNanos(2));
             throw e;
         }
     }
 
-    private static @Nullable ScheduledFuture<?> scheduleReload(GrpcContext local) {
-        Tls tls = local.tls();
-        long nanos = local.settings().tlsReloadNanos();
+    private static @Nullable ScheduledFuture<?> scheduleReload(GrpcContext context) {
+        Tls tls = context.tls();
+        long nanos = context.settings().tlsReloadNanos();
         return tls == null
                 ? null
-                : local.threads()
+                : context.threads()
                         .sender(Channel.BULK)
                         .scheduleWithFixedDelay(
                                 tls::reloadIfChanged, nanos, nanos, TimeUnit.NANOSECONDS);
     }
 
     private record Started(
-            GrpcContext local, PeerServer server, @Nullable ScheduledFuture<?> reload)
+            GrpcContext context, PeerServer server, @Nullable ScheduledFuture<?> reload)
             implements Running {
 
         @Override
@@ -59,7 +57,7 @@ final class GrpcNetwork implements Network {
 
         @Override
         public Outbound outbound(Link link, Channel channel) {
-            return new StreamOutbound(link, channel, local);
+            return new StreamOutbound(link, channel, context);
         }
 
         @Override
@@ -72,7 +70,7 @@ final class GrpcNetwork implements Network {
 
         @Override
         public void close(long deadlineNanos) {
-            local.threads().close(deadlineNanos);
+            context.threads().close(deadlineNanos);
         }
     }
 }

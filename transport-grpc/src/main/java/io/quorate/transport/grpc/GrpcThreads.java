@@ -24,15 +24,15 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The threads of one transport: one that serves callers and sends messages, one that sends bulk,
- * and workers that call listeners which may block: one for each stream with something to deliver.
+ * The threads of one transport. One event loop serves incoming connections and sends messages, and
+ * another sends bulk data. Listeners that may block run on workers, at most one per stream.
  */
 final class GrpcThreads {
 
     private static final int WORKERS_MAX = 256;
 
-    /** The time that event loops have to end when a transport closes. */
-    private static final long LAST_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** The part of the close timeout that is reserved for the event loops. */
+    private static final long LOOP_SHUTDOWN_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private static final boolean EPOLL = Epoll.isAvailable();
 
@@ -67,13 +67,14 @@ final class GrpcThreads {
     }
 
     /**
-     * The thread that serves callers. It also sends messages, so that answers need no other thread.
+     * The event loop for incoming connections. It also sends messages, so that a reply needs no
+     * hand-off to another thread.
      */
     EventLoopGroup server() {
         return messages;
     }
 
-    /** The one thread that sends on {@code channel}. */
+    /** The event loop that sends on {@code channel}. */
     EventLoop sender(io.quorate.api.Channel channel) {
         return (channel == io.quorate.api.Channel.BULK ? bulk : messages).next();
     }
@@ -83,12 +84,13 @@ final class GrpcThreads {
     }
 
     /**
-     * Ends all threads, and waits until a deadline for them, except for the caller's own. Workers
-     * go first: their last tasks may need the others.
+     * Stops all threads, and waits until the deadline for all but the calling one. Workers stop
+     * first, since their last tasks may need the event loops.
      */
     void close(long deadlineNanos) {
-        blocking.close(deadlineNanos - LAST_NANOS);
-        loops.forEach(group -> group.shutdownGracefully(0, LAST_NANOS, TimeUnit.NANOSECONDS));
+        blocking.close(deadlineNanos - LOOP_SHUTDOWN_NANOS);
+        loops.forEach(
+                group -> group.shutdownGracefully(0, LOOP_SHUTDOWN_NANOS, TimeUnit.NANOSECONDS));
         try {
             for (EventLoopGroup group : loops) {
                 group.awaitTermination(left(deadlineNanos), TimeUnit.NANOSECONDS);

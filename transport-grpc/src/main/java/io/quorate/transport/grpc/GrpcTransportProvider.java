@@ -18,10 +18,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Makes transports that speak gRPC. Addresses are {@code host:port}.
+ * Creates transports over gRPC. Addresses are {@code host:port}.
  *
- * <p>Netty's native epoll and BoringSSL are used where their jars are on the class path; without
- * them Java's own selectors and TLS.
+ * <p>Netty's native epoll and BoringSSL are used if their jars are on the class path; otherwise the
+ * JDK's selectors and TLS are used.
  */
 public final class GrpcTransportProvider implements TransportProvider {
 

@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One stream that a peer opened: delivers its batches, and sends beats. gRPC calls it on an event
- * loop, which must not wait for listeners; a worker calls listeners that may block.
+ * One stream that a peer opened: delivers its batches, and sends keep-alives. gRPC calls it on an
+ * event loop, which must not wait for listeners; a worker calls listeners that may block.
  */
 final class InboundStream extends ServerCall.Listener<RawBatch> implements Inflow {
 
@@ -33,14 +33,14 @@ final class InboundStream extends ServerCall.Listener<RawBatch> implements Inflo
     /** Batches for a worker to deliver, in order. */
     private final Queue<List<Envelope>> handedOver = new ConcurrentLinkedQueue<>();
 
-    /** The number of these batches, with the one that is being delivered. */
+    /** The number of batches in {@link #handedOver}, plus the one that is being delivered. */
     private final AtomicInteger handedOverCount = new AtomicInteger();
 
-    /** Guards the half of the call that writes. */
+    /** Guards the sending half of the call, which gRPC does not synchronize. */
     private final Object writing = new Object();
 
     private boolean ended;
-    private @Nullable AlignedTimer beats;
+    private @Nullable AlignedTimer keepalives;
 
     InboundStream(
             ServerCall<RawBatch, Beat> call,
@@ -54,21 +54,21 @@ final class InboundStream extends ServerCall.Listener<RawBatch> implements Inflo
     }
 
     /**
-     * Begins to accept batches and to send beats.
+     * Starts to accept batches and to send keep-alives.
      *
-     * @param ahead the number of batches that may wait here behind the one that is being delivered
+     * @param ahead how many batches to request from gRPC ahead of their delivery
      */
     void start(EventLoop loop, long keepaliveNanos, int ahead) {
         synchronized (writing) {
             if (!ended) {
-                beats = AlignedTimer.begin(loop, keepaliveNanos, this::beat);
-                loop.execute(this::beat);
+                keepalives = AlignedTimer.start(loop, keepaliveNanos, this::sendKeepalive);
+                loop.execute(this::sendKeepalive);
             }
         }
         call.request(ahead);
     }
 
-    private void beat() {
+    private void sendKeepalive() {
         send(Beat.getDefaultInstance());
     }
 
@@ -93,8 +93,8 @@ final class InboundStream extends ServerCall.Listener<RawBatch> implements Inflo
             malformed(String.valueOf(e.getMessage()));
             return;
         }
-        if (reader.asked() != 0) {
-            send(Beat.newBuilder().setAsked(reader.asked()).build());
+        if (reader.ping() != 0) {
+            send(Beat.newBuilder().setAsked(reader.ping()).build());
         }
         if (handedOverCount.get() == 0 && session.isPrompt(batch)) {
             deliver(batch);
@@ -122,8 +122,8 @@ final class InboundStream extends ServerCall.Listener<RawBatch> implements Inflo
                 deliver(handedOver.remove());
             } while (handedOverCount.decrementAndGet() > 0);
         } catch (Throwable e) {
-            // Otherwise beats would continue although nothing is delivered any more.
-            end(Status.INTERNAL.withDescription("what came could not be delivered"));
+            // Otherwise keep-alives would continue although nothing is delivered any more.
+            end(Status.INTERNAL.withDescription("a batch could not be delivered"));
             throw e;
         }
     }
@@ -153,8 +153,8 @@ final class InboundStream extends ServerCall.Listener<RawBatch> implements Inflo
             return false;
         }
         ended = true;
-        if (beats != null) {
-            beats.end();
+        if (keepalives != null) {
+            keepalives.stop();
         }
         return true;
     }
@@ -166,15 +166,15 @@ final class InboundStream extends ServerCall.Listener<RawBatch> implements Inflo
 
     @Override
     public void onCancel() {
-        over();
+        onFinished();
     }
 
     @Override
     public void onComplete() {
-        over();
+        onFinished();
     }
 
-    private void over() {
+    private void onFinished() {
         synchronized (writing) {
             stop();
         }

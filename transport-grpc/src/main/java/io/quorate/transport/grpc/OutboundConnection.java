@@ -27,15 +27,15 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection to one peer for one channel, and the one call on it. It connects once. After its
- * end, {@link StreamOutbound} creates another, which resolves the host's name again and uses new
- * TLS files.
+ * One connection to one peer for one channel, with a single streaming call on it. It is never
+ * reused: after a failure, {@link StreamOutbound} creates another one, which resolves the host name
+ * again and uses the current TLS files.
  *
- * <p>Belongs to one event loop, on which gRPC calls it back.
+ * <p>Confined to one event loop, on which gRPC also runs its callbacks.
  */
 final class OutboundConnection extends ClientCall.Listener<Beat> {
 
-    /** Bytes that gRPC holds for the network, beyond which it is not ready for more. */
+    /** The call stops being ready for more batches once gRPC has buffered this many bytes. */
     private static final int READY_BYTES = 256 << 10;
 
     private static final int BEAT_BYTES_MAX = 1_024;
@@ -49,55 +49,56 @@ final class OutboundConnection extends ClientCall.Listener<Beat> {
     private final StreamOutbound owner;
     private final Link link;
     private final Channel channel;
-    private final GrpcContext local;
+    private final GrpcContext context;
     private final EventLoop loop;
     private @Nullable ManagedChannel grpc;
     private @Nullable ClientCall<BatchStream, Beat> call;
     private @Nullable ScheduledFuture<?> handshake;
-    private @Nullable AlignedTimer watch;
+    private @Nullable AlignedTimer keepaliveTimer;
     private boolean established;
 
-    /** The question that has no answer yet; 0 if there is none. */
-    private long asked;
+    /** The send time of the unanswered ping, which also identifies it; 0 if there is none. */
+    private long ping;
 
-    /** Intervals since the peer was last heard. */
+    /** The number of keep-alive intervals since the peer's last keep-alive. */
     private int silentIntervals;
 
     private int silentIntervalsMax;
     private long intervals;
 
     OutboundConnection(
-            StreamOutbound owner, Link link, Channel channel, GrpcContext local, EventLoop loop) {
+            StreamOutbound owner, Link link, Channel channel, GrpcContext context, EventLoop loop) {
         this.owner = owner;
         this.link = link;
         this.channel = channel;
-        this.local = local;
+        this.context = context;
         this.loop = loop;
     }
 
     void open() {
-        ManagedChannel made;
+        ManagedChannel dialed;
         try {
-            made = dial(HostPort.parse(link.address()));
+            dialed = dial(HostPort.parse(link.address()));
         } catch (ConsensusException e) {
             loop.execute(() -> owner.onLost(this, e.error().message()));
             return;
         } catch (RuntimeException | URISyntaxException e) {
-            // An address that this node accepts need not be one for gRPC.
+            // gRPC may reject an address that HostPort accepts.
             loop.execute(
                     () ->
                             owner.onLost(
                                     this, "cannot call " + link.address() + ": " + e.getMessage()));
             return;
         }
-        grpc = made;
-        ClientCall<BatchStream, Beat> started = made.newCall(Wire.sending(channel), callOptions());
+        grpc = dialed;
+        ClientCall<BatchStream, Beat> started =
+                dialed.newCall(Wire.sending(channel), callOptions());
         call = started;
-        Greeting greeting = local.node().greeting(Optional.of(link.peer()));
+        Greeting greeting = context.node().greeting(Optional.of(link.peer()));
         started.start(this, GreetingCodec.toMetadata(greeting));
         started.setMessageCompression(true);
         started.request(2);
-        long timeout = local.settings().connectTimeoutNanos();
+        long timeout = context.settings().connectTimeoutNanos();
         handshake =
                 loop.schedule(
                         () ->
@@ -111,13 +112,13 @@ final class OutboundConnection extends ClientCall.Listener<Beat> {
     }
 
     private ManagedChannel dial(HostPort address) throws URISyntaxException {
-        NetSettings settings = local.settings();
+        NetSettings settings = context.settings();
         NettyChannelBuilder builder =
                 NettyChannelBuilder.forTarget(PeerNameResolver.target(address))
                         .eventLoopGroup(loop)
                         .channelType(GrpcThreads.channelType())
-                        .executor(local.threads().workers())
-                        .offloadExecutor(local.threads().workers())
+                        .executor(context.threads().workers())
+                        .offloadExecutor(context.threads().workers())
                         .withOption(
                                 ChannelOption.CONNECT_TIMEOUT_MILLIS,
                                 Math.toIntExact(
@@ -134,7 +135,7 @@ final class OutboundConnection extends ClientCall.Listener<Beat> {
                         .proxyDetector(target -> null)
                         .disableServiceConfigLookUp()
                         .disableRetry();
-        Tls tls = local.tls();
+        Tls tls = context.tls();
         return (tls == null ? builder.usePlaintext() : builder.sslContext(tls.client())).build();
     }
 
@@ -144,8 +145,8 @@ final class OutboundConnection extends ClientCall.Listener<Beat> {
                         .withExecutor(loop)
                         .withOnReadyThreshold(READY_BYTES)
                         .withStreamTracerFactory(new Measuring());
-        return local.settings().compresses()
-                ? options.withCompression(local.settings().compression())
+        return context.settings().compresses()
+                ? options.withCompression(context.settings().compression())
                 : options;
     }
 
@@ -174,13 +175,13 @@ final class OutboundConnection extends ClientCall.Listener<Beat> {
         }
     }
 
-    /** Ends it, from this side. */
+    /** Cancels the call, and closes the connection. */
     void close(String why) {
         if (handshake != null) {
             handshake.cancel(false);
         }
-        if (watch != null) {
-            watch.end();
+        if (keepaliveTimer != null) {
+            keepaliveTimer.stop();
         }
         if (call != null) {
             call.cancel(why, null);
@@ -191,8 +192,8 @@ final class OutboundConnection extends ClientCall.Listener<Beat> {
     }
 
     /**
-     * Waits until a deadline for the end of {@link #close}. Any thread may call it, after that
-     * method.
+     * Waits until the deadline for the connection to terminate. Any thread may call this after
+     * {@link #close}.
      */
     void awaitClosed(long deadlineNanos) throws InterruptedException {
         if (grpc != null) {
@@ -216,54 +217,62 @@ final class OutboundConnection extends ClientCall.Listener<Beat> {
             return;
         }
         established = true;
-        watch(theirs.get().keepaliveMillis());
-        ask();
+        startKeepaliveTimer(theirs.get().keepaliveMillis());
+        sendPing();
         owner.onConnected(this);
     }
 
     private Optional<String> refusal(Greeting theirs) {
         Optional<CertificateIdentity> proven =
-                call == null ? Optional.empty() : local.peer(call.getAttributes());
+                call == null ? Optional.empty() : context.peer(call.getAttributes());
         return Greeting.refuseCalled(
-                        local.node().handshake(), theirs, link.peer(), local.tls() != null, proven)
+                        context.node().handshake(),
+                        theirs,
+                        link.peer(),
+                        context.tls() != null,
+                        proven)
                 .map(ConsensusError::message);
     }
 
-    /** Counts intervals without a beat; intervals and not time, since this node may be paused. */
-    private void watch(int theirMillis) {
+    /**
+     * Starts to count intervals without a keep-alive. Counting intervals rather than elapsed time
+     * keeps a pause of this node from looking like silence of the peer.
+     */
+    private void startKeepaliveTimer(int theirMillis) {
         if (handshake != null) {
             handshake.cancel(false);
         }
-        long interval = Math.max(local.node().keepaliveMillis(), theirMillis);
-        long timeout = TimeUnit.NANOSECONDS.toMillis(local.settings().keepaliveTimeoutNanos());
+        long interval = Math.max(context.node().keepaliveMillis(), theirMillis);
+        long timeout = TimeUnit.NANOSECONDS.toMillis(context.settings().keepaliveTimeoutNanos());
         silentIntervalsMax = (int) Math.max(2, timeout / interval);
-        watch = AlignedTimer.begin(loop, TimeUnit.MILLISECONDS.toNanos(interval), this::tick);
+        keepaliveTimer =
+                AlignedTimer.start(loop, TimeUnit.MILLISECONDS.toNanos(interval), this::onInterval);
     }
 
-    private void tick() {
+    private void onInterval() {
         silentIntervals++;
         if (silentIntervals > silentIntervalsMax) {
             owner.onLost(
                     this, "node " + link.peer() + " is silent although the connection is open");
         } else if (++intervals % INTERVALS_PER_PING == 0) {
-            ask();
+            sendPing();
         }
     }
 
-    /** Measures the round trip, unless the network is not ready for more. */
-    private void ask() {
-        if (channel == Channel.MESSAGES && asked == 0 && call != null && isReady()) {
-            asked = System.nanoTime() | 1;
-            call.sendMessage(BatchStream.asking(asked));
+    /** Sends a ping to measure the round trip, unless one is in flight or the call is not ready. */
+    private void sendPing() {
+        if (channel == Channel.MESSAGES && ping == 0 && call != null && isReady()) {
+            ping = System.nanoTime() | 1;
+            call.sendMessage(BatchStream.ping(ping));
         }
     }
 
     @Override
     public void onMessage(Beat beat) {
         silentIntervals = 0;
-        if (asked != 0 && beat.getAsked() == asked) {
-            link.answered(System.nanoTime() - asked);
-            asked = 0;
+        if (ping != 0 && beat.getAsked() == ping) {
+            link.answered(System.nanoTime() - ping);
+            ping = 0;
         }
         if (call != null) {
             call.request(1);
@@ -296,7 +305,7 @@ final class OutboundConnection extends ClientCall.Listener<Beat> {
         while (cause.getCause() != null) {
             cause = cause.getCause();
         }
-        // Netty's native sockets begin with their own call: "finishConnect(..) failed with ...: ".
+        // Strips the prefix that Netty's native sockets add: "finishConnect(..) failed with ...: ".
         String text = cause.getMessage() == null ? cause.toString() : cause.getMessage();
         return "cannot reach "
                 + link.address()

@@ -14,21 +14,21 @@ import io.quorate.transport.net.InboundSession;
 import java.util.Optional;
 
 /**
- * The called side: answers greetings, refuses callers that do not belong to the cluster, and
- * delivers the envelopes of the others.
+ * Implements the peer service: checks the greeting of each call, and refuses the caller or starts
+ * an {@link InboundStream}.
  */
 final class PeerCalls {
 
-    /** Batches that may wait for a listener, at each stream. */
+    /** The most batches of one stream that may wait for a listener. */
     private static final int MESSAGES_AHEAD = 8;
 
     private static final int BULK_AHEAD = 2;
 
-    private final GrpcContext local;
+    private final GrpcContext context;
     private final Inbound inbound;
 
-    PeerCalls(GrpcContext local, Inbound inbound) {
-        this.local = local;
+    PeerCalls(GrpcContext context, Inbound inbound) {
+        this.context = context;
         this.inbound = inbound;
     }
 
@@ -51,35 +51,36 @@ final class PeerCalls {
         }
         InboundSession session;
         try {
-            session = inbound.admit(theirs.get(), local.peer(call.getAttributes()), channel);
+            session = inbound.admit(theirs.get(), context.peer(call.getAttributes()), channel);
         } catch (CallerRefusedException e) {
             return refuse(call, e.reason());
         }
-        call.sendHeaders(answer());
+        call.sendHeaders(ownGreeting());
         BatchReader reader = reader(theirs.get().handshake().node());
-        InboundStream stream = new InboundStream(call, reader, session, local.threads().workers());
+        InboundStream stream =
+                new InboundStream(call, reader, session, context.threads().workers());
         session.open(stream);
         stream.start(
-                local.threads().sender(Channel.MESSAGES),
-                local.settings().keepaliveNanos(),
+                context.threads().sender(Channel.MESSAGES),
+                context.settings().keepaliveNanos(),
                 channel == Channel.BULK ? BULK_AHEAD : MESSAGES_AHEAD);
         return stream;
     }
 
     private BatchReader reader(NodeId from) {
         return new BatchReader(
-                local.node().handshake().cluster(),
+                context.node().handshake().cluster(),
                 from,
-                local.node().handshake().node(),
-                local.node().limits().payloadBytesMax());
+                context.node().handshake().node(),
+                context.node().limits().payloadBytesMax());
     }
 
-    private Metadata answer() {
-        return GreetingCodec.toMetadata(local.node().greeting(Optional.empty()));
+    private Metadata ownGreeting() {
+        return GreetingCodec.toMetadata(context.node().greeting(Optional.empty()));
     }
 
     private ServerCall.Listener<RawBatch> refuse(ServerCall<RawBatch, Beat> call, String why) {
-        call.close(Status.FAILED_PRECONDITION.withDescription(why), answer());
+        call.close(Status.FAILED_PRECONDITION.withDescription(why), ownGreeting());
         return new ServerCall.Listener<>() {};
     }
 }

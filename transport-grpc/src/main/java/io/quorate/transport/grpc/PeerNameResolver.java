@@ -19,7 +19,7 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks up the host of a peer, once for each connection. Unlike gRPC's own resolver, it accepts
+ * Resolves the host of a peer, once for each connection. Unlike gRPC's own resolver, it accepts
  * every name that the machine can resolve, such as {@code my_db}.
  */
 final class PeerNameResolver extends NameResolver {
@@ -41,16 +41,18 @@ final class PeerNameResolver extends NameResolver {
     }
 
     /**
-     * The target of a channel to an address.
+     * The gRPC target string that selects this resolver for an address.
      *
-     * @throws URISyntaxException if its host has letters that no name can have
+     * @throws URISyntaxException if the host contains characters that are illegal in a name
      */
     static String target(HostPort address) throws URISyntaxException {
         authority(address);
         return new URI(SCHEME, "", "/" + address, null, null).toASCIIString();
     }
 
-    /** The port is omitted if gRPC could not separate it from the name, which TLS needs. */
+    /**
+     * Omits the port if gRPC could not split it from the host name, which TLS needs for its check.
+     */
     private static String authority(HostPort address) throws URISyntaxException {
         return new URI("//" + address).getHost() == null ? address.host() : address.toString();
     }
@@ -65,12 +67,12 @@ final class PeerNameResolver extends NameResolver {
     }
 
     @Override
-    public void start(Listener2 told) {
+    public void start(Listener2 listener) {
         threads.execute(
                 () -> {
                     ResolutionResult found =
                             ResolutionResult.newBuilder().setAddressesOrError(addresses()).build();
-                    args.getSynchronizationContext().execute(() -> told.onResult2(found));
+                    args.getSynchronizationContext().execute(() -> listener.onResult2(found));
                 });
     }
 
@@ -93,7 +95,7 @@ final class PeerNameResolver extends NameResolver {
     @Override
     public void shutdown() {}
 
-    /** Makes the resolvers of targets with the scheme. */
+    /** Creates the resolvers for targets with {@link #SCHEME}. */
     private static final class Provider extends NameResolverProvider {
 
         @Override
@@ -101,7 +103,10 @@ final class PeerNameResolver extends NameResolver {
             return true;
         }
 
-        /** Below that of DNS, which stays the default for targets without a scheme. */
+        /**
+         * Lower than the priority of the DNS resolver, which stays the default for targets without
+         * a scheme.
+         */
         @Override
         protected int priority() {
             return 1;

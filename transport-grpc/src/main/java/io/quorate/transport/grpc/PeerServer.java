@@ -21,14 +21,18 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The server that peers call: the peer service, health and reflection, with every limit set.
+ * The server that peers call: the peer service, health and reflection, with explicit limits on all
+ * resources.
  *
  * <p>Before a handshake succeeds a caller can make this node hold one HTTP/2 flow window, one block
  * of headers, and the calls that {@link AnonymousCallLimit} allows.
  */
 final class PeerServer {
 
-    /** A peer uses two; the rest is for health and reflection. */
+    /**
+     * The most concurrent calls on a connection. A peer uses one; the rest are for health and
+     * reflection.
+     */
     private static final int CALLS_MAX = 16;
 
     private static final int FLOW_WINDOW_BYTES = 1 << 20;
@@ -37,26 +41,27 @@ final class PeerServer {
     private static final int READ_BYTES_FIRST = 2 << 10;
     private static final int READ_BYTES_MAX = 32 << 10;
 
-    /** Reset streams that a connection may have in {@link #RESETS_SECONDS}. */
+    /** The most streams that a connection may reset within {@link #RESETS_SECONDS}. */
     static final int RESETS_MAX = 200;
 
     private static final int RESETS_SECONDS = 30;
 
-    private final GrpcContext local;
+    private final GrpcContext context;
     private final HostPort address;
     private final Server server;
 
     /**
-     * Begins to listen.
+     * Starts to listen.
      *
      * @param address this node's address
      * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Invalid} if it cannot
+     *     listen
      */
-    PeerServer(GrpcContext local, HostPort address, PeerCalls calls) {
-        this.local = local;
+    PeerServer(GrpcContext context, HostPort address, PeerCalls calls) {
+        this.context = context;
         this.address = address;
         try {
-            this.server = build(ListenAddress.of(address, local.settings()), calls).start();
+            this.server = build(ListenAddress.of(address, context.settings()), calls).start();
         } catch (IOException e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
             throw ListenAddress.refused(address, String.valueOf(cause.getMessage()));
@@ -64,19 +69,19 @@ final class PeerServer {
     }
 
     private Server build(InetSocketAddress bind, PeerCalls calls) {
-        NetSettings settings = local.settings();
+        NetSettings settings = context.settings();
         HealthStatusManager health = new HealthStatusManager();
         health.setStatus(Wire.DESCRIPTOR.getName(), ServingStatus.SERVING);
         NettyServerBuilder builder =
                 NettyServerBuilder.forAddress(bind)
-                        .bossEventLoopGroup(local.threads().server())
-                        .workerEventLoopGroup(local.threads().server())
+                        .bossEventLoopGroup(context.threads().server())
+                        .workerEventLoopGroup(context.threads().server())
                         .channelType(GrpcThreads.serverChannelType())
                         .withOption(ChannelOption.SO_REUSEADDR, true)
                         .withChildOption(ChannelOption.RECVBUF_ALLOCATOR, reads())
                         .directExecutor()
-                        .callExecutor(new Executors(local.threads().workers()))
-                        .maxInboundMessageSize(Wire.batchBytesMax(local.node().limits()))
+                        .callExecutor(new Executors(context.threads().workers()))
+                        .maxInboundMessageSize(Wire.batchBytesMax(context.node().limits()))
                         .maxInboundMetadataSize(Wire.METADATA_BYTES_MAX)
                         .maxConcurrentCallsPerConnection(CALLS_MAX)
                         .maxRstFramesPerWindow(RESETS_MAX, RESETS_SECONDS)
@@ -95,20 +100,23 @@ final class PeerServer {
                         .addService(calls.service())
                         .addService(health.getHealthService())
                         .addService(ProtoReflectionServiceV1.newInstance());
-        Tls tls = local.tls();
+        Tls tls = context.tls();
         return (tls == null ? builder : builder.sslContext(tls.server())).build();
     }
 
     /**
-     * One read at a time, of about a batch: answers to the one go out before the next is taken, so
-     * that both ends of a busy connection work at the same time and not in turns.
+     * Reads about one batch at a time. The replies to that batch are sent before the next read, so
+     * both ends of a busy connection work in parallel rather than in turns.
      */
     private static RecvByteBufAllocator reads() {
         return new AdaptiveRecvByteBufAllocator(READ_BYTES_MIN, READ_BYTES_FIRST, READ_BYTES_MAX)
                 .maxMessagesPerRead(1);
     }
 
-    /** Peers are served by the event loop itself; other calls must not hold it up. */
+    /**
+     * Runs calls of peers on the event loop, and all other calls on workers so that they cannot
+     * block it.
+     */
     private record Executors(Executor workers) implements ServerCallExecutorSupplier {
         @Override
         public <ReqT, RespT> Executor getExecutor(ServerCall<ReqT, RespT> call, Metadata headers) {
@@ -123,7 +131,7 @@ final class PeerServer {
         return new HostPort(address.host(), server.getPort());
     }
 
-    /** Ends all calls and frees the port, and waits until a deadline for that. */
+    /** Cancels all calls and releases the port, and waits for that until the deadline. */
     void close(long deadlineNanos) {
         server.shutdownNow();
         try {

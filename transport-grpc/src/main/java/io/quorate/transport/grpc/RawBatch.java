@@ -11,7 +11,7 @@ final class RawBatch {
         this.problem = problem;
     }
 
-    /** Takes {@code bytes} over. */
+    /** Takes ownership of {@code bytes}, without a copy. */
     static RawBatch of(byte[] bytes) {
         return new RawBatch(bytes, "");
     }
@@ -20,12 +20,12 @@ final class RawBatch {
         return new RawBatch(new byte[0], problem);
     }
 
-    /** Its encoding. The caller may keep the array. */
+    /** The encoded batch. The caller may keep the array. */
     byte[] bytes() {
         return bytes;
     }
 
-    /** Why it could not even be read; empty if it could. */
+    /** Why gRPC could not read or decompress the message; empty if it could. */
     String problem() {
         return problem;
     }

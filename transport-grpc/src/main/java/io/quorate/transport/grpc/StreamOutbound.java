@@ -25,7 +25,7 @@ final class StreamOutbound implements Outbound {
 
     private final Link link;
     private final Channel channel;
-    private final GrpcContext local;
+    private final GrpcContext context;
     private final EventLoop loop;
     private final OutboundState state;
     private final SendQueue queue;
@@ -34,29 +34,29 @@ final class StreamOutbound implements Outbound {
     private final int batchBytesMax;
     private final Runnable drain = this::drain;
 
-    /** The connection that stands or is being made. */
+    /** The open connection, or the attempt in progress; null during the back-off. */
     private @Nullable OutboundConnection connection;
 
-    /** The connection that stood at the close; set before {@link #closed} is released. */
+    /** The connection that {@link #close} has closed; set before {@link #closed} is released. */
     private @Nullable OutboundConnection last;
 
     private @Nullable ScheduledFuture<?> nextAttempt;
     private boolean isClosed;
 
-    StreamOutbound(Link link, Channel channel, GrpcContext local) {
+    StreamOutbound(Link link, Channel channel, GrpcContext context) {
         this.link = link;
         this.channel = channel;
-        this.local = local;
-        this.loop = local.threads().sender(channel);
-        this.state = new OutboundState(link, channel, local.node(), Wire::itemBytes);
+        this.context = context;
+        this.loop = context.threads().sender(channel);
+        this.state = new OutboundState(link, channel, context.node(), Wire::itemBytes);
         this.queue = state.queue();
         this.batchBytesMax =
                 Math.min(
-                        local.settings().batchBytesMax(),
-                        Wire.batchBytesMax(local.node().limits()));
+                        context.settings().batchBytesMax(),
+                        Wire.batchBytesMax(context.node().limits()));
     }
 
-    // ---- by any thread ----
+    // ---- called by any thread ----
 
     @Override
     public void open() {
@@ -135,7 +135,7 @@ final class StreamOutbound implements Outbound {
         }
     }
 
-    // ---- by the event loop ----
+    // ---- called on the event loop ----
 
     private void connect() {
         if (isClosed || connection != null) {
@@ -143,28 +143,28 @@ final class StreamOutbound implements Outbound {
         }
         cancelNextAttempt();
         queue.open();
-        OutboundConnection made = new OutboundConnection(this, link, channel, local, loop);
-        connection = made;
-        made.open();
+        OutboundConnection created = new OutboundConnection(this, link, channel, context, loop);
+        connection = created;
+        created.open();
     }
 
-    /** The handshake on {@code of} succeeded. */
-    void onConnected(OutboundConnection of) {
-        if (of == connection) {
+    /** Called when the handshake has succeeded. Callbacks of replaced connections are ignored. */
+    void onConnected(OutboundConnection source) {
+        if (source == connection) {
             state.onConnected();
             drain();
         }
     }
 
-    void onReady(OutboundConnection of) {
-        if (of == connection) {
+    void onReady(OutboundConnection source) {
+        if (source == connection) {
             drain();
         }
     }
 
-    /** There is no connection any more, or there was none. */
-    void onLost(OutboundConnection of, String why) {
-        if (of != connection) {
+    /** Called when an attempt has failed or the connection was lost; schedules the next attempt. */
+    void onLost(OutboundConnection source, String why) {
+        if (source != connection) {
             return;
         }
         closeConnection(why);

@@ -30,11 +30,10 @@ import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encryption with certificates on both sides. Every connection made after a change of the files
- * uses the new ones.
+ * Mutual TLS. Connections that are opened after a change of the files use the new ones.
  *
- * <p>The caller checks that the certificate names the host it called, unless the settings say
- * otherwise. That it names the node is checked by the handshake that follows, on both sides.
+ * <p>The caller checks that the peer's certificate names the host that it dialed, unless {@code
+ * tls_host_name} is off. The handshake that follows checks on both sides that it names the node.
  */
 final class Tls {
 
@@ -42,12 +41,11 @@ final class Tls {
     private final AdvancedTlsX509TrustManager trust;
     private final SslContext server;
 
-    /**
-     * Made again when the files change, so that no session continues that began with older ones.
-     */
+    /** Recreated when the files change, so that no session from before the change is resumed. */
     private final AtomicReference<@Nullable SslContext> client = new AtomicReference<>();
 
-    private final AtomicReference<@Nullable X509TrustManager> now = new AtomicReference<>();
+    private final AtomicReference<@Nullable X509TrustManager> currentTrust =
+            new AtomicReference<>();
     private final TlsReload reload;
 
     /**
@@ -67,7 +65,7 @@ final class Tls {
                                             ? Verification.CERTIFICATE_AND_HOST_NAME_VERIFICATION
                                             : Verification.CERTIFICATE_ONLY_VERIFICATION)
                             .build();
-            this.reload = new TlsReload(files, self, this::take);
+            this.reload = new TlsReload(files, self, this::install);
             this.server =
                     GrpcSslContexts.configure(SslContextBuilder.forServer(keys))
                             .trustManager(trust)
@@ -80,8 +78,8 @@ final class Tls {
         }
     }
 
-    private void take(TlsMaterial material) throws GeneralSecurityException, IOException {
-        now.set(material.trustManager());
+    private void install(TlsMaterial material) throws GeneralSecurityException, IOException {
+        currentTrust.set(material.trustManager());
         trust.updateTrustCredentials(material.authorities().toArray(new X509Certificate[0]));
         keys.updateIdentityCredentials(
                 material.chain().toArray(new X509Certificate[0]), material.key());
@@ -106,9 +104,9 @@ final class Tls {
     }
 
     /**
-     * The identity of the other end of a connection, by its certificate; absent if the certificate
-     * is not trusted now. A new connection may resume a TLS session that is older than the present
-     * files.
+     * The identity in the certificate of the other end of a connection; empty if that certificate
+     * is no longer trusted. The check is repeated here because a new connection may resume a TLS
+     * session that is older than the current files.
      */
     Optional<CertificateIdentity> peer(Attributes connection) {
         SSLSession session = connection.get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
@@ -120,7 +118,7 @@ final class Tls {
             Certificate[] chain = session.getPeerCertificates();
             X509Certificate[] certificates =
                     Arrays.copyOf(chain, chain.length, X509Certificate[].class);
-            Objects.requireNonNull(now.get())
+            Objects.requireNonNull(currentTrust.get())
                     .checkClientTrusted(
                             certificates, certificates[0].getPublicKey().getAlgorithm());
             return true;

@@ -22,24 +22,24 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /**
- * The methods of the protocol, and how long their messages can be.
+ * The gRPC methods of the peer protocol, and the size limits of their messages.
  *
- * <p>Batches are written and read by hand, in the bytes that Protobuf defines for {@link Batch}: on
- * the way out payloads go straight into the network's buffers, on the way in they stay where the
- * message was read to.
+ * <p>Batches are encoded and decoded by hand, in Protobuf's format for {@link Batch}, to avoid
+ * copies: outgoing payloads go directly into the network's buffers, and incoming ones share the
+ * array of their message.
  */
 final class Wire {
 
-    /** Envelopes in one batch. */
+    /** The most envelopes in one batch. */
     static final int ITEMS_MAX = SendQueue.BATCH_ENVELOPES_MAX;
 
     /** The batch size that every node accepts, however small its limit for payloads. */
     static final int BATCH_BYTES_MIN = 128 << 10;
 
-    /** Tags, lengths and numbers beside a payload. */
+    /** An upper bound for the bytes that a batch adds to one payload. */
     static final int ITEM_OVERHEAD_MAX = 64;
 
-    /** Headers of one call, in both directions. */
+    /** The size limit for the headers of a call, in both directions. */
     static final int METADATA_BYTES_MAX = 8 << 10;
 
     static final int ITEMS_TAG =
@@ -69,7 +69,7 @@ final class Wire {
 
     private Wire() {}
 
-    /** For the reflection service. */
+    /** Describes the service to gRPC's reflection service. */
     private static final class Schema implements ProtoServiceDescriptorSupplier {
         @Override
         public ServiceDescriptor getServiceDescriptor() {
@@ -107,14 +107,14 @@ final class Wire {
     }
 
     /**
-     * The largest batch that a node may send. It follows from the limit that both sides of a
-     * handshake share.
+     * The largest batch that a node may send. It depends only on the payload limit, which the
+     * handshake guarantees to be equal on both sides.
      */
     static int batchBytesMax(TransportLimits limits) {
         return Math.max(BATCH_BYTES_MIN, limits.payloadBytesMax() + ITEM_OVERHEAD_MAX);
     }
 
-    /** Bytes that {@code envelope} takes in a batch. */
+    /** The encoded size of {@code envelope} in a batch. */
     static int itemBytes(Envelope envelope) {
         int content = itemContentBytes(envelope);
         return 1 + CodedOutputStream.computeUInt32SizeNoTag(content) + content;

@@ -12,10 +12,10 @@ import java.io.OutputStream;
 /** Zstandard for gRPC messages. */
 final class Zstd implements Codec {
 
-    /** Fast, and well ahead of gzip. */
+    /** A low level, chosen for speed. */
     private static final int LEVEL = 1;
 
-    /** The largest window that a stream may ask its reader to keep: 8 MiB. */
+    /** The largest window that a stream may require for decompression: 8 MiB. */
     private static final int WINDOW_LOG_MAX = 23;
 
     static CompressorRegistry compressors() {

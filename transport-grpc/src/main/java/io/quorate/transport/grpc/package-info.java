@@ -1,6 +1,6 @@
 /**
- * Envelopes between processes and machines, over long-lived gRPC streams: one for messages and one
- * for bulk from each node to each other node, each over a separate connection.
+ * A transport over long-lived gRPC streams. Each node opens one stream for messages and one for
+ * bulk data to each peer, each on its own connection.
  */
 @NullMarked
 package io.quorate.transport.grpc;

@@ -38,7 +38,7 @@ class AlignedTimerTest {
     }
 
     private AlignedTimer begin(String name) {
-        return AlignedTimer.begin(loop, () -> now, INTERVAL, () -> runs.add(name + now));
+        return AlignedTimer.start(loop, () -> now, INTERVAL, () -> runs.add(name + now));
     }
 
     /** Each timer runs a little late. */
@@ -65,10 +65,10 @@ class AlignedTimerTest {
     }
 
     @Test
-    void endsForGood() {
-        AlignedTimer pulse = begin("a");
+    void stopsPermanently() {
+        AlignedTimer timer = begin("a");
         pass(1_000);
-        pulse.end();
+        timer.stop();
         pass(5_000);
         assertThat(runs).containsExactly("a101005");
     }

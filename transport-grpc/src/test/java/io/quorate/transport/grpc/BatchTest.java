@@ -85,18 +85,18 @@ class BatchTest {
     }
 
     @Example
-    void aQuestionIsReadAsItWasWritten() throws Exception {
-        BatchStream question = BatchStream.asking(Long.MIN_VALUE + 5);
-        int size = question.available();
+    void aPingIsReadAsItWasWritten() throws Exception {
+        BatchStream ping = BatchStream.ping(Long.MIN_VALUE + 5);
+        int size = ping.available();
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        question.drainTo(out);
+        ping.drainTo(out);
         assertThat(out.toByteArray())
                 .hasSize(size)
                 .isEqualTo(Batch.newBuilder().setAsked(Long.MIN_VALUE + 5).build().toByteArray());
         assertThat(READER.read(out.toByteArray())).isEmpty();
-        assertThat(READER.asked()).isEqualTo(Long.MIN_VALUE + 5);
+        assertThat(READER.ping()).isEqualTo(Long.MIN_VALUE + 5);
         READER.read(encode(List.of()));
-        assertThat(READER.asked()).isZero();
+        assertThat(READER.ping()).isZero();
     }
 
     @Example

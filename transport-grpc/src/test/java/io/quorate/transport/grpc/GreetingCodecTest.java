@@ -27,7 +27,7 @@ class GreetingCodecTest {
     }
 
     @Test
-    void aGreetingArrivesAsItWasSaid() {
+    void aGreetingArrivesAsItWasSent() {
         Handshake extreme =
                 new Handshake(
                         new ClusterId("c".repeat(64)),
@@ -36,18 +36,18 @@ class GreetingCodecTest {
                         "e".repeat(64),
                         -1,
                         Integer.MAX_VALUE);
-        for (Greeting said :
+        for (Greeting sent :
                 new Greeting[] {
                     greeting(ONE, TWO), new Greeting(extreme, Optional.empty(), 60_000)
                 }) {
-            assertThat(GreetingCodec.of(GreetingCodec.toMetadata(said))).contains(said);
-            assertThat(GreetingCodec.toMetadata(said).get(KEY))
+            assertThat(GreetingCodec.of(GreetingCodec.toMetadata(sent))).contains(sent);
+            assertThat(GreetingCodec.toMetadata(sent).get(KEY))
                     .hasSizeLessThan(GreetingCodec.BYTES_MAX);
         }
     }
 
     @Test
-    void nonsenseIsNoGreeting() {
+    void invalidGreetingsAreRejected() {
         assertThat(GreetingCodec.of(null)).isEmpty();
         assertThat(GreetingCodec.of(new Metadata())).isEmpty();
         Metadata large = new Metadata();

@@ -130,7 +130,7 @@ class InboundStreamTest {
     }
 
     @Test
-    void aBatchIsDeliveredInItsOrderAndTheNextIsAskedFor() {
+    void aBatchIsDeliveredInItsOrderAndTheNextIsRequested() {
         lane.take(olderStream);
         olderStream.onMessage(batch(3, 1, 2));
         assertThat(older.groups).containsExactly(3, 1, 2);
@@ -139,7 +139,7 @@ class InboundStreamTest {
     }
 
     @Test
-    void aNewerStreamTakesThePlaceOfTheOlderInTheMiddleOfABatch() {
+    void aNewerStreamReplacesTheOlderInTheMiddleOfABatch() {
         lane.take(olderStream);
         older.also = envelope -> lane.take(newerStream);
         olderStream.onMessage(batch(1, 2, 3));
@@ -185,7 +185,7 @@ class InboundStreamTest {
     }
 
     @Test
-    void theEndIsTold() {
+    void theEndClosesTheSession() {
         lane.take(olderStream);
         olderStream.onHalfClose();
         olderStream.onComplete();

@@ -206,11 +206,11 @@ class ServerLimitsTest {
     }
 
     @Test
-    void aConnectionThatSaysNothingIsClosed() throws IOException {
+    void aConnectionThatSendsNothingIsClosed() throws IOException {
         try (Socket silent = new Socket(InetAddress.getLoopbackAddress(), address.port())) {
             silent.setSoTimeout(30_000);
             while (silent.getInputStream().read() >= 0) {
-                // The server's own greeting, before it loses patience.
+                // The server's own greeting, before its timeout.
             }
         }
     }
@@ -240,7 +240,7 @@ class ServerLimitsTest {
 
     /** HTTP/2 names them at the beginning: calls at a time, and bytes of headers. */
     @Test
-    void callersAreToldTheBoundsOfAConnection() throws IOException {
+    void theLimitsOfAConnectionAreAnnounced() throws IOException {
         Map<Integer, Integer> settings = new HashMap<>();
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), address.port())) {
             socket.setSoTimeout(30_000);
@@ -295,7 +295,7 @@ class ServerLimitsTest {
     }
 
     @Test
-    void healthIsTold() throws Exception {
+    void healthIsReported() throws Exception {
         assertThat(ask(HealthGrpc.getCheckMethod(), HealthCheckRequest.getDefaultInstance()))
                 .extracting(answer -> answer.getStatus())
                 .isEqualTo(ServingStatus.SERVING);

@@ -13,7 +13,7 @@ import java.net.InetSocketAddress;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
-/** A server that admits every caller, and answers as a test says. */
+/** A server that admits every caller, and responds as the test directs. */
 final class StubPeer implements AutoCloseable {
 
     private final Supplier<Metadata> greeting;

@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * An envelope in an inbox.
  *
- * @param channel the channel that it came by
+ * @param channel the channel that it was sent on
  * @param envelope the receiver's own copy
- * @param queued the sender's link, if it takes a place in that link's queue
+ * @param queued the sender's link, whose queue counts the envelope; null for an extra duplicate
  */
 record Delivery(Channel channel, Envelope envelope, @Nullable Link queued) {
 

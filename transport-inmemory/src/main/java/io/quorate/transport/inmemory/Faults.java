@@ -4,10 +4,10 @@ import io.quorate.api.Settings;
 import java.time.Duration;
 import java.util.SplittableRandom;
 
-/** The faults that envelopes meet on their way, drawn from a seed. */
+/** Decides, from a seed, which envelopes are lost, duplicated, delayed or reordered. */
 final class Faults {
 
-    /** The longest extra delay of an envelope that others may overtake. */
+    /** The longest extra delay of an envelope that is reordered. */
     private static final long OVERTAKEN_NANOS = 2_000_000;
 
     private final double drop;

@@ -33,12 +33,14 @@ public final class InMemoryNetwork {
         return named(address.substring(0, Math.max(0, address.indexOf('/'))));
     }
 
-    /** Loses everything that goes one way. */
+    /**
+     * Drops all envelopes from {@code from} to {@code to}, but not those in the other direction.
+     */
     public void cut(NodeId from, NodeId to) {
         cuts.add(new Cut(from, to));
     }
 
-    /** Loses everything between {@code node} and each of {@code others}, both ways. */
+    /** Drops all envelopes between {@code node} and each of {@code others}, in both directions. */
     public void isolate(NodeId node, Iterable<NodeId> others) {
         for (NodeId other : others) {
             cut(node, other);

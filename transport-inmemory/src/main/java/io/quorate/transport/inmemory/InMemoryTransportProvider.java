@@ -8,7 +8,7 @@ import io.quorate.api.TransportProvider;
 import java.time.Duration;
 import java.util.List;
 
-/** Makes {@link InMemoryTransport}s. */
+/** Creates transports between nodes of one process. Any non-blank text is an address. */
 public final class InMemoryTransportProvider implements TransportProvider {
 
     static final String DROP = "drop";

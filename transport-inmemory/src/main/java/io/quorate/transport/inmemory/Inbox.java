@@ -7,7 +7,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
-/** The envelopes of one channel that are on their way to one node, and the thread that delivers. */
+/** The envelopes in flight to one node on one channel, and the thread that delivers them. */
 final class Inbox {
 
     private record Due(long nanos, long order, Delivery delivery) implements Comparable<Due> {
@@ -68,7 +68,10 @@ final class Inbox {
         }
     }
 
-    /** Waits for envelopes that are due and moves them to {@code empty}; false at the end. */
+    /**
+     * Waits for envelopes that are due and moves them to {@code empty}; false once the inbox is
+     * closed.
+     */
     private boolean take(List<Delivery> empty) {
         lock.lock();
         try {
@@ -91,8 +94,8 @@ final class Inbox {
     }
 
     /**
-     * Moves envelopes that are due, and returns the time until the next; a long one if there is
-     * none.
+     * Moves the delayed envelopes that are due to {@link #ready}, and returns the nanoseconds until
+     * the next one is due, or {@link Long#MAX_VALUE}.
      */
     private long moveDue() {
         while (!delayed.isEmpty()) {
@@ -105,7 +108,7 @@ final class Inbox {
         return Long.MAX_VALUE;
     }
 
-    /** Drops waiting envelopes and ends the thread; after this, nothing is delivered any more. */
+    /** Drops waiting envelopes and stops the thread; after this, nothing is delivered any more. */
     void close() {
         lock.lock();
         try {

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The state and the counters of one peer. Guarded by itself. */
+/** The state and the counters of one peer. Thread-safe. */
 final class Link {
 
     private static final class Queue {
@@ -46,7 +46,7 @@ final class Link {
         return address;
     }
 
-    /** The peer's transport, if it is there and both sides' handshakes agree. */
+    /** The peer's transport, or null if it is not listening or the handshakes do not match. */
     synchronized @Nullable InMemoryTransport connect(InMemoryTransport self) {
         InMemoryTransport target = InMemoryNetwork.at(address);
         if (target != greeted) {
@@ -68,7 +68,7 @@ final class Link {
                 .orElse(null);
     }
 
-    /** Takes a place in the queue, if there is room. */
+    /** Reserves space for one envelope in the send queue; false if the queue is full. */
     synchronized boolean reserve(Channel channel, int bytes) {
         Queue queue = queue(channel);
         if (queue.envelopes >= limits.queueEnvelopesMax()

@@ -20,7 +20,7 @@ final class Listening {
         this.listener = listener;
     }
 
-    /** Calls the listener, and returns whether it took the envelope. */
+    /** Calls the listener, and returns whether it accepted the envelope. */
     boolean deliver(Channel channel, Envelope envelope) {
         synchronized (channel == Channel.BULK ? bulk : messages) {
             if (ended) {
@@ -30,13 +30,13 @@ final class Listening {
                 listener.onEnvelope(channel, envelope);
                 return true;
             } catch (RuntimeException e) {
-                LOG.warn("node {} failed to take an envelope", envelope.to(), e);
+                LOG.warn("node {} failed to process an envelope", envelope.to(), e);
                 return false;
             }
         }
     }
 
-    /** Waits until running calls have ended, except for the caller's own. */
+    /** Prevents new calls of the listener, and waits for those in progress on other threads. */
     void end() {
         synchronized (messages) {
             ended = true;

@@ -1,6 +1,6 @@
 /**
- * Envelopes between nodes of one process: copied, queued and delivered by threads of the receiver,
- * and lost, delayed, repeated and reordered on demand.
+ * A transport between nodes of one process. It copies and queues envelopes, and threads of the
+ * receiver deliver them. On demand it loses, delays, duplicates and reorders them.
  */
 @NullMarked
 package io.quorate.transport.inmemory;

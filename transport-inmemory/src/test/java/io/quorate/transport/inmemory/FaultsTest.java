@@ -99,7 +99,7 @@ class FaultsTest {
     }
 
     @Test
-    void aCutGoesOneWayUntilItHeals() {
+    void aCutAffectsOneDirectionUntilItHeals() {
         List<String> atOne = new CopyOnWriteArrayList<>();
         List<String> atTwo = new CopyOnWriteArrayList<>();
         try (Transport one = create(ONE, Map.of());

@@ -3,8 +3,8 @@ package io.quorate.transport.net;
 import java.util.random.RandomGenerator;
 
 /**
- * How long to wait before the next attempt: doubled at each failure up to a cap, and of that a
- * random part between one half and all, so that nodes do not come back in step.
+ * Exponential back-off with jitter. The wait doubles with each failure, up to a maximum, and is
+ * randomly shortened by up to half, so that nodes do not all retry at the same moment.
  */
 public final class Backoff {
 
@@ -14,10 +14,10 @@ public final class Backoff {
     private long nextNanos;
 
     /**
-     * Begins without a failure.
+     * Creates a back-off that has seen no failure yet.
      *
      * @param minNanos the first wait
-     * @param maxNanos the longest
+     * @param maxNanos the longest wait
      */
     public Backoff(long minNanos, long maxNanos, RandomGenerator random) {
         this.minNanos = minNanos;
@@ -26,14 +26,14 @@ public final class Backoff {
         this.nextNanos = minNanos;
     }
 
-    /** The wait after one more failure, in nanoseconds. */
+    /** Counts a failure, and returns how long to wait, in nanoseconds. */
     public long next() {
         long full = nextNanos;
         nextNanos = full > maxNanos / 2 ? maxNanos : full * 2;
         return full - random.nextLong(full / 2 + 1);
     }
 
-    /** Starts over, after a success. */
+    /** Returns to the shortest wait, after a success. */
     public void reset() {
         nextNanos = minNanos;
     }

@@ -9,22 +9,22 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The nodes that are connected to this one. Guarded by itself.
+ * The nodes that have a connection to this node. Guarded by its own monitor.
  *
- * <p>Invariant: each has at most one connection for each channel that delivers; a newer one takes
- * the place of the older.
+ * <p>Invariant: at most one connection of each node and channel delivers envelopes; a newer
+ * connection replaces the older one.
  *
- * <p>A node that is not a peer may call too: if this node's membership is behind, it has to hear
- * from members that it does not know yet. There is room for a few of them.
+ * <p>A limited number of nodes that are not peers may connect too: if this node's membership is
+ * outdated, it must receive messages from members that it does not know yet.
  */
 final class Callers {
 
-    /** A node that calls, with the lanes that its connections deliver to. */
+    /** One connected node, with a serial executor for the deliveries of each channel. */
     private static final class Caller {
         private final InboundLane messages = new InboundLane();
         private final InboundLane bulk = new InboundLane();
 
-        /** Connections that have not ended. */
+        /** The number of its open connections. */
         private int connections;
 
         InboundLane lane(Channel channel) {
@@ -39,11 +39,11 @@ final class Callers {
         this.isPeer = isPeer;
     }
 
-    /** Adds a connection of {@code from}; empty if there is no room for it. */
+    /** Counts a new connection of {@code from}; empty if too many non-peers are connected. */
     synchronized Optional<InboundLane> enter(NodeId from, Channel channel) {
         if (!callers.containsKey(from)
                 && !isPeer.test(from)
-                && strangers() >= Inbound.STRANGERS_MAX) {
+                && nonPeers() >= Inbound.STRANGERS_MAX) {
             return Optional.empty();
         }
         Caller caller = callers.computeIfAbsent(from, key -> new Caller());
@@ -51,7 +51,7 @@ final class Callers {
         return Optional.of(caller.lane(channel));
     }
 
-    private int strangers() {
+    private int nonPeers() {
         int count = 0;
         for (NodeId node : callers.keySet()) {
             count += isPeer.test(node) ? 0 : 1;
@@ -59,7 +59,7 @@ final class Callers {
         return count;
     }
 
-    /** Forgets the caller with its last connection. */
+    /** Counts a closed connection, and forgets the caller if that was its last one. */
     synchronized void leave(NodeId from) {
         Caller caller = callers.get(from);
         if (caller != null && --caller.connections == 0) {
@@ -67,7 +67,7 @@ final class Callers {
         }
     }
 
-    /** Ends the connections of a node that is no longer a peer. */
+    /** Closes the connections of a node that is no longer a peer. */
     void disconnect(NodeId node) {
         @Nullable Caller caller;
         synchronized (this) {

@@ -10,32 +10,34 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 
 /**
- * The first message of each side to the other, before any envelope.
+ * The handshake message: the first thing that each side of a connection sends.
  *
- * @param handshake the identity of the speaker
- * @param to the node that the caller wants to reach; absent in an answer
- * @param keepaliveMillis how often the speaker sends a beat, its sign of life
+ * @param handshake the identity of the sender
+ * @param to the node that the caller wants to reach; empty in the response
+ * @param keepaliveMillis the interval between the sender's keep-alives
  */
 public record Greeting(Handshake handshake, Optional<NodeId> to, int keepaliveMillis) {
 
-    /** Slower beats would be useless. */
+    /** The longest keep-alive interval that a node may announce. */
     static final int KEEPALIVE_MILLIS_MAX = 60_000;
 
-    private static final int TEXT_SHOWN = 300;
+    private static final int TEXT_LENGTH_MAX = 300;
 
     private static final Pattern ENGINE = Pattern.compile("[A-Za-z0-9._-]{1,64}");
 
-    /** A stranger's text as it can go into logs: on one line, and not long. */
+    /** Makes untrusted text safe to log: truncates it, and replaces control characters. */
     public static String printable(String text) {
-        String some = text.length() > TEXT_SHOWN ? text.substring(0, TEXT_SHOWN) : text;
-        return some.replaceAll("\\p{Cntrl}", "?");
+        String truncated =
+                text.length() > TEXT_LENGTH_MAX ? text.substring(0, TEXT_LENGTH_MAX) : text;
+        return truncated.replaceAll("\\p{Cntrl}", "?");
     }
 
     /**
-     * The greeting with the fields of an unknown caller's message; empty if they are invalid.
+     * Builds a greeting from untrusted fields that were read from the wire; empty if any is
+     * invalid.
      *
-     * @param from the number of the node that speaks
-     * @param to the number of the node it wants to reach; 0 in an answer
+     * @param from the ID of the sender
+     * @param to the ID of the node that the sender wants to reach; 0 in the response
      */
     public static Optional<Greeting> said(
             String cluster,
@@ -69,10 +71,10 @@ public record Greeting(Handshake handshake, Optional<NodeId> to, int keepaliveMi
     }
 
     /**
-     * Why the called side must not talk to the caller that says {@code theirs}.
+     * Checks a caller's greeting on the called side, and returns the reason to refuse it, if any.
      *
      * @param secure whether TLS is on
-     * @param proven the caller's identity by its certificate
+     * @param proven the identity in the caller's certificate
      */
     public static Optional<ConsensusError> refuseCaller(
             Handshake mine, Greeting theirs, boolean secure, Optional<CertificateIdentity> proven) {
@@ -88,17 +90,17 @@ public record Greeting(Handshake handshake, Optional<NodeId> to, int keepaliveMi
         if (caller.equals(mine.node())) {
             return Optional.of(
                     new ConsensusError.Invalid(
-                            "node " + caller + " is called by another of its number"));
+                            "node " + caller + " is called by another node with the same ID"));
         }
         return refuseIdentity(mine.cluster(), caller, secure, proven);
     }
 
     /**
-     * Why the caller must not talk to the node that answers with {@code theirs}.
+     * Checks the response on the calling side, and returns the reason to refuse it, if any.
      *
-     * @param expected the node that it called
+     * @param expected the node that was called
      * @param secure whether TLS is on
-     * @param proven the identity of the node that answers by its certificate
+     * @param proven the identity in the responding node's certificate
      */
     public static Optional<ConsensusError> refuseCalled(
             Handshake mine,

@@ -16,15 +16,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The called side: decides which nodes may call, and delivers the envelopes that they send. */
+/** The called side: admits incoming connections, and delivers their envelopes to the listeners. */
 public final class Inbound {
 
     private static final Logger LOG = LoggerFactory.getLogger(Inbound.class);
 
-    /** How many nodes that are not peers may be connected here at a time. */
+    /** How many nodes that are not peers may be connected to this node at a time. */
     public static final int STRANGERS_MAX = 64;
 
-    /** Nodes whose refusal is remembered, so that it is logged once. */
+    /** The most nodes for which the last refusal is remembered, so that it is logged only once. */
     private static final int REFUSALS_MAX = 1_024;
 
     private final LocalNode local;
@@ -42,7 +42,7 @@ public final class Inbound {
         this.callers = new Callers(node -> links.apply(node) != null);
     }
 
-    /** This node. */
+    /** This node's identity, settings and limits. */
     public LocalNode local() {
         return local;
     }
@@ -114,10 +114,10 @@ public final class Inbound {
     }
 
     /**
-     * The reason to refuse the caller; empty if it is admitted. The reason also appears in the log
-     * and in the link to the caller.
+     * Checks a caller's greeting, and returns the reason to refuse it, if any. The reason is also
+     * logged, and shown in the status of the link to the caller.
      *
-     * @param proven the caller's identity by its certificate
+     * @param proven the identity in the caller's certificate
      */
     public Optional<String> refusal(Greeting theirs, Optional<CertificateIdentity> proven) {
         NodeId from = theirs.handshake().node();
@@ -125,15 +125,15 @@ public final class Inbound {
                 Greeting.refuseCaller(local.handshake(), theirs, secure, proven)
                         .map(ConsensusError::message);
         if (refusal.isPresent()) {
-            tellRefusal(from, refusal.get());
+            reportRefusal(from, refusal.get());
         } else {
             refusals.remove(from);
         }
         return refusal;
     }
 
-    /** Logs it once for each node and reason. */
-    private void tellRefusal(NodeId from, String why) {
+    /** Logs a refusal once for each node and reason. */
+    private void reportRefusal(NodeId from, String why) {
         String text = "node " + from + " was refused: " + why;
         if (refusals.size() < REFUSALS_MAX && !why.equals(refusals.put(from, why))) {
             LOG.warn("node {}: {}", local.handshake().node(), text);
@@ -145,14 +145,17 @@ public final class Inbound {
     }
 
     /**
-     * The lane that a new connection of {@code from} delivers to; nothing if too many nodes are
-     * connected that are not peers. Each connection that enters must {@link #leave} once.
+     * Registers a new connection of {@code from}, and returns the lane for its deliveries; empty if
+     * too many nodes that are not peers are connected. Call {@link #leave} once for each registered
+     * connection.
      */
     public Optional<InboundLane> enter(NodeId from, Channel channel) {
         return callers.enter(from, channel);
     }
 
-    /** The peer is there: calls it now, if it is not connected. */
+    /**
+     * Reports that a peer has connected, and so is up: this node reconnects to it without back-off.
+     */
     public void entered(NodeId from) {
         Link link = links.apply(from);
         if (link != null) {
@@ -160,40 +163,40 @@ public final class Inbound {
         }
     }
 
-    /** A connection that {@link #enter entered} is over. */
+    /** Unregisters a connection that {@link #enter} has registered. */
     public void leave(NodeId from) {
         callers.leave(from);
     }
 
-    /** Ends the connections of a node that is no longer a peer. */
+    /** Closes the connections of a node that is no longer a peer. */
     void disconnect(NodeId node) {
         callers.disconnect(node);
     }
 
-    /** Whether all listeners return at once, so that any thread may {@link #deliver}. */
+    /** Whether no listener ever blocks, so that an event loop may call {@link #deliver}. */
     public boolean isPrompt() {
         return listeners.arePrompt();
     }
 
-    /** Whether any thread may {@link #deliver} this batch, whatever other groups' listeners do. */
+    /** Whether the listeners of this batch never block, even if those of other groups do. */
     public boolean isPrompt(List<Envelope> batch) {
         return listeners.arePrompt(batch);
     }
 
-    /** Hands the envelopes that {@code flow} brought to the listeners, and counts them. */
+    /** Passes a batch that arrived on {@code flow} to the listeners, and counts its envelopes. */
     public void deliver(
             NodeId from, Channel channel, InboundLane lane, Inflow flow, List<Envelope> batch) {
-        Taken taken = new Taken();
-        lane.deliver(flow, isNewest -> listeners.deliver(channel, batch, isNewest, taken));
+        Accepted accepted = new Accepted();
+        lane.deliver(flow, isNewest -> listeners.deliver(channel, batch, isNewest, accepted));
         Link link = links.apply(from);
         if (link != null) {
-            link.received(taken.envelopes, taken.bytes);
-            link.dropped(batch.size() - taken.envelopes);
+            link.received(accepted.envelopes, accepted.bytes);
+            link.dropped(batch.size() - accepted.envelopes);
         }
     }
 
-    /** How much of a batch was taken. */
-    private static final class Taken implements Consumer<Envelope> {
+    /** Counts the envelopes of a batch that listeners have accepted. */
+    private static final class Accepted implements Consumer<Envelope> {
         private int envelopes;
         private long bytes;
 

@@ -6,14 +6,16 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets the connections of one caller and channel deliver one at a time. The newest delivers;
- * envelopes that an older one still has are thrown away.
+ * Serializes the deliveries of one caller and channel. Only the newest connection delivers;
+ * envelopes that still arrive on an older one are dropped.
  */
 public final class InboundLane {
 
     private final AtomicReference<@Nullable Inflow> newest = new AtomicReference<>();
 
-    /** Lets {@code flow}, or nothing, deliver from now on, and ends the one before. */
+    /**
+     * Makes {@code flow} the newest connection, and closes the previous one. Null only closes it.
+     */
     public void take(@Nullable Inflow flow) {
         Inflow before = newest.getAndSet(flow);
         if (before != null) {
@@ -22,8 +24,8 @@ public final class InboundLane {
     }
 
     /**
-     * Runs {@code delivery}, which hands over the envelopes of {@code flow}. Before each one it
-     * asks whether to continue: only while {@code flow} is the newest connection.
+     * Runs {@code delivery} under the lock of this lane. Before each envelope, it must check the
+     * supplier that it is given, which is true while {@code flow} is the newest connection.
      */
     public synchronized void deliver(Inflow flow, Consumer<BooleanSupplier> delivery) {
         delivery.accept(() -> flow == newest.get());

@@ -1,9 +1,9 @@
 package io.quorate.transport.net;
 
-/** A connection by which a caller sends. */
+/** An incoming connection, which the called side can close. */
 @FunctionalInterface
 public interface Inflow {
 
-    /** Ends it, from this side. Never blocks. Does nothing if it has ended. */
+    /** Closes the connection. Never blocks, and does nothing if it is already closed. */
     void end(String why);
 }

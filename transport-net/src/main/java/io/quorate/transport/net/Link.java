@@ -18,9 +18,9 @@ import org.slf4j.LoggerFactory;
 /**
  * The address, the connections and the counters of one peer.
  *
- * <p>The membership and this node's config may name different addresses for the peer, after one of
- * them has changed. Without a connection, both are tried in turn; the handshake shows which node
- * answers.
+ * <p>The membership and this node's config may have different addresses for the peer, if only one
+ * of them was updated. While there is no connection, the two are tried in turn; the handshake
+ * verifies that the right node responds.
  */
 public final class Link {
 
@@ -44,18 +44,20 @@ public final class Link {
     private volatile long lostNanos;
     private volatile @Nullable String problem;
 
-    /** The last error at the other address. */
+    /** If the peer has two addresses: the last error at the one that is not being tried now. */
     private volatile @Nullable String problemElsewhere;
 
-    /** Whether the members have moved the peer since the last attempt to connect. */
+    /**
+     * Whether the peer's address in the membership has changed since the last connection attempt.
+     */
     private boolean moved;
 
     private volatile @Nullable Outbound messages;
     private volatile @Nullable Outbound bulk;
 
     /**
-     * @param listed its address among the members
-     * @param configured its address in the config of this node, if it is there
+     * @param listed the peer's address in the membership
+     * @param configured the peer's address in this node's config; null if it has none
      */
     Link(NodeId peer, String listed, @Nullable String configured) {
         this.peer = peer;
@@ -64,22 +66,22 @@ public final class Link {
         this.address = listed;
     }
 
-    /** The peer's number. */
+    /** The peer's ID. */
     public NodeId peer() {
         return peer;
     }
 
-    /** Where the peer is, or is looked for now. */
+    /** The address of the current connection or connection attempt. */
     public String address() {
         return address;
     }
 
-    /** The peer's address among the members. */
+    /** The peer's address in the membership. */
     String listed() {
         return listed;
     }
 
-    /** Begins to connect. */
+    /** Starts to connect on both channels. */
     void open(Network.Running network) {
         Outbound forMessages = network.outbound(this, Channel.MESSAGES);
         Outbound forBulk = network.outbound(this, Channel.BULK);
@@ -89,7 +91,9 @@ public final class Link {
         forBulk.open();
     }
 
-    /** The members have the peer at another address from now on. */
+    /**
+     * Changes the peer's address in the membership, and reconnects unless it is connected there.
+     */
     void moveTo(String newAddress) {
         synchronized (this) {
             listed = newAddress;
@@ -103,12 +107,12 @@ public final class Link {
         outbounds().forEach(Outbound::reconnect);
     }
 
-    /** The peer is up: connects now, if the next attempt would be later. */
+    /** Cuts any back-off short, because the peer is known to be up. */
     void nudge() {
         outbounds().forEach(Outbound::nudge);
     }
 
-    /** Disconnects for good, and waits for that until a deadline. */
+    /** Closes the links permanently, and waits for them until the deadline. */
     static void close(Collection<Link> links, long deadlineNanos) {
         links.forEach(Link::close);
         for (Link link : links) {
@@ -116,7 +120,7 @@ public final class Link {
         }
     }
 
-    /** Disconnects for good. */
+    /** Closes the link permanently. */
     void close() {
         outbounds().forEach(Outbound::close);
     }
@@ -127,7 +131,7 @@ public final class Link {
         return forMessages == null || forBulk == null ? List.of() : List.of(forMessages, forBulk);
     }
 
-    /** Takes an envelope for sending; counts it as dropped if it cannot. */
+    /** Queues an envelope, or counts it as dropped if the queue refuses it. */
     boolean offer(Channel channel, Envelope envelope) {
         Outbound outbound = channel == Channel.BULK ? bulk : messages;
         boolean taken = outbound != null && outbound.offer(envelope);
@@ -137,7 +141,7 @@ public final class Link {
         return taken;
     }
 
-    /** A handshake with the peer succeeded. */
+    /** Records that a handshake with the peer has succeeded. */
     public void connected(Channel channel) {
         if (channel == Channel.MESSAGES) {
             connects.increment();
@@ -156,10 +160,9 @@ public final class Link {
     }
 
     /**
-     * There is no connection, or none any more.
+     * Records that a connection attempt has failed, or that the connection was lost.
      *
-     * @param why for people; has the word {@code silent} if the peer did not answer in time, or
-     *     {@code no handshake within} and the time
+     * @param why the reason, as free text for operators
      */
     public synchronized void disconnected(Channel channel, String why) {
         if (channel != Channel.MESSAGES) {
@@ -180,14 +183,14 @@ public final class Link {
         }
     }
 
-    /** The peer called here and was refused. */
+    /** Records that this node has refused a connection from the peer. */
     void refusedCaller(String why) {
         if (!connected) {
             problem = why;
         }
     }
 
-    /** A batch was handed to the network. */
+    /** Counts a batch that was passed to the network. */
     public void sent(List<Envelope> batch) {
         long bytes = 0;
         for (Envelope envelope : batch) {
@@ -199,17 +202,17 @@ public final class Link {
     }
 
     /**
-     * Batches were encoded and written.
+     * Counts the bytes of batches that were written.
      *
-     * @param encoded their bytes before compression
-     * @param wire their bytes as they were written
+     * @param encoded their size before compression
+     * @param wire their size after compression
      */
     public void wrote(long encoded, long wire) {
         encodedBytes.add(encoded);
         wireBytes.add(wire);
     }
 
-    /** The peer answered a question on the messages channel after {@code nanos}. */
+    /** Records the round-trip time of a ping on the channel for messages. */
     public void answered(long nanos) {
         roundTripNanos.accumulateAndGet(
                 Math.max(1, nanos),
@@ -221,7 +224,7 @@ public final class Link {
         receivedBytes.add(payloadBytes);
     }
 
-    /** Envelopes for or from the peer were dropped. */
+    /** Counts envelopes to or from the peer that were dropped. */
     public void dropped(long envelopes) {
         dropped.add(envelopes);
     }
@@ -231,11 +234,11 @@ public final class Link {
         for (Outbound outbound : outbounds()) {
             queued += outbound.queued();
         }
-        boolean stands = connected;
+        boolean isConnected = connected;
         return new PeerLink(
                 peer,
-                stands ? address : listed,
-                stands,
+                isConnected ? address : listed,
+                isConnected,
                 sent.sum(),
                 sentBytes.sum(),
                 batches.sum(),
@@ -247,8 +250,8 @@ public final class Link {
                 queued,
                 connects.sum(),
                 roundTripNanos.get(),
-                stands ? Optional.empty() : problem(),
-                stands || connects.sum() == 0
+                isConnected ? Optional.empty() : problem(),
+                isConnected || connects.sum() == 0
                         ? -1
                         : TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - lostNanos));
     }

@@ -7,14 +7,14 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 
-/** The address at which a node may listen. */
+/** Resolves the address that a node binds, and enforces that only loopback goes without TLS. */
 public final class ListenAddress {
 
     private ListenAddress() {}
 
     /**
-     * The address to listen at. It is open to this machine alone, unless TLS is on or the settings
-     * allow more.
+     * The address to bind. It must be a loopback address, unless TLS is on or {@code insecure} is
+     * set.
      *
      * @param address this node's address
      * @throws ConsensusException with {@link ConsensusError.Invalid} if it must not listen there,
@@ -40,7 +40,7 @@ public final class ListenAddress {
         }
     }
 
-    /** Says that this node cannot listen at {@code address}, and why. */
+    /** The exception to throw if this node cannot listen at {@code address}. */
     public static ConsensusException refused(HostPort address, String why) {
         return new ConsensusError.Invalid("cannot listen at " + address + ": " + why).asException();
     }

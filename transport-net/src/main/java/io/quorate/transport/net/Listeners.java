@@ -17,14 +17,14 @@ final class Listeners {
 
     private final Map<Integer, Listening> groups = new ConcurrentHashMap<>();
 
-    /** How many listeners may block. */
-    private volatile int slow;
+    /** The number of listeners that may block. */
+    private volatile int blocking;
 
     synchronized void listen(int group, EnvelopeListener listener) {
         if (groups.putIfAbsent(group, new Listening(listener)) != null) {
             throw new IllegalStateException("group " + group + " has a listener");
         }
-        slow += listener.isPrompt() ? 0 : 1;
+        blocking += listener.isPrompt() ? 0 : 1;
     }
 
     void unlisten(int group) {
@@ -37,16 +37,16 @@ final class Listeners {
 
     private synchronized @Nullable Listening remove(int group) {
         Listening listening = groups.remove(group);
-        slow -= listening == null || listening.isPrompt() ? 0 : 1;
+        blocking -= listening == null || listening.isPrompt() ? 0 : 1;
         return listening;
     }
 
-    /** Whether all of them return at once. */
+    /** Whether no listener ever blocks. */
     boolean arePrompt() {
-        return slow == 0;
+        return blocking == 0;
     }
 
-    /** Whether those that would get {@code batch} return at once. */
+    /** Whether the listeners that would receive {@code batch} never block. */
     boolean arePrompt(List<Envelope> batch) {
         return arePrompt()
                 || batch.stream()
@@ -55,20 +55,20 @@ final class Listeners {
     }
 
     /**
-     * Hands a batch over, one envelope after the other, as long as {@code mayGoOn} says so.
+     * Delivers the envelopes of a batch in order, as long as {@code mayContinue} is true.
      *
-     * @param taken gets each envelope that a listener took
+     * @param accepted receives each envelope that a listener has accepted
      */
     void deliver(
             Channel channel,
             List<Envelope> batch,
-            BooleanSupplier mayGoOn,
-            Consumer<Envelope> taken) {
+            BooleanSupplier mayContinue,
+            Consumer<Envelope> accepted) {
         Listening inside = null;
         int group = 0;
         try {
             for (Envelope envelope : batch) {
-                if (!mayGoOn.getAsBoolean()) {
+                if (!mayContinue.getAsBoolean()) {
                     return;
                 }
                 if (inside == null || group != envelope.group()) {
@@ -77,7 +77,7 @@ final class Listeners {
                     inside = enter(group);
                 }
                 if (inside != null && inside.deliver(channel, envelope)) {
-                    taken.accept(envelope);
+                    accepted.accept(envelope);
                 }
             }
         } finally {
@@ -96,7 +96,7 @@ final class Listeners {
         }
     }
 
-    /** Ends all deliveries, and waits until a deadline for running ones. */
+    /** Stops all deliveries, and waits until the deadline for those in progress. */
     void close(long deadlineNanos) {
         groups.values().forEach(Listening::end);
         groups.values().forEach(listening -> listening.awaitEnd(deadlineNanos));

@@ -26,8 +26,8 @@ final class Listening {
     }
 
     /**
-     * Begins calls by this thread, until {@link #leave}. False if the listener has ended, or this
-     * thread is calling it already.
+     * Registers this thread as a caller until {@link #leave}. Returns false if the listener was
+     * removed, or this thread is already registered.
      */
     synchronized boolean enter() {
         return !ended && inside.add(Thread.currentThread());
@@ -38,7 +38,9 @@ final class Listening {
         notifyAll();
     }
 
-    /** Calls the listener, between enter and leave, and returns whether it took the envelope. */
+    /**
+     * Calls the listener, and returns whether it accepted the envelope. Requires {@link #enter}.
+     */
     boolean deliver(Channel channel, Envelope envelope) {
         if (ended) {
             return false;
@@ -47,17 +49,17 @@ final class Listening {
             listener.onEnvelope(channel, envelope);
             return true;
         } catch (RuntimeException e) {
-            LOG.warn("node {} failed to take an envelope", envelope.to(), e);
+            LOG.warn("node {} failed to process an envelope", envelope.to(), e);
             return false;
         }
     }
 
-    /** No call begins any more. */
+    /** Prevents new calls of the listener. */
     synchronized void end() {
         ended = true;
     }
 
-    /** Waits until a deadline for running calls, except for the caller's own. */
+    /** Waits until the deadline for the calls in progress on other threads. */
     synchronized void awaitEnd(long deadlineNanos) {
         boolean interrupted = false;
         while (busy()) {

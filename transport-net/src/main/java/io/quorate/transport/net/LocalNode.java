@@ -7,20 +7,20 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * This node, as all its connections see it.
+ * The facts about this node that all its connections share.
  *
- * @param handshake its identity
+ * @param handshake this node's identity
  * @param settings the transport's settings
- * @param limits the bounds
+ * @param limits the limits for payloads and queues
  */
 public record LocalNode(Handshake handshake, NetSettings settings, TransportLimits limits) {
 
-    /** Its greeting to {@code to}, or its answer if that is absent. */
+    /** This node's greeting to {@code to}; if that is empty, its response to a caller. */
     public Greeting greeting(Optional<NodeId> to) {
         return new Greeting(handshake, to, keepaliveMillis());
     }
 
-    /** How often it sends a beat, in milliseconds. */
+    /** The interval between this node's keep-alives, in milliseconds. */
     public int keepaliveMillis() {
         return Math.toIntExact(TimeUnit.NANOSECONDS.toMillis(settings.keepaliveNanos()));
     }

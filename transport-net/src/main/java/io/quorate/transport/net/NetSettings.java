@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The settings that all networks share, read once.
+ * The parsed settings that all transports between processes share.
  *
  * @param bind the host on which to listen; empty for the one in the node's address
  * @param insecure whether to listen beyond this machine without TLS
@@ -24,11 +24,11 @@ import java.util.Optional;
  * @param tlsReloadNanos how often to check for changed TLS files
  * @param compression the name of the codec; {@code none} for none
  * @param connectTimeoutNanos the longest time for a connection attempt with its handshake
- * @param keepaliveNanos how often to send a beat
+ * @param keepaliveNanos the interval between keep-alives
  * @param keepaliveTimeoutNanos the longest silence before a connection is closed
  * @param reconnectMinNanos the first wait before connecting again
  * @param reconnectMaxNanos the longest such wait
- * @param batchBytesMax bytes of envelopes in one batch, unless one alone has more
+ * @param batchBytesMax the size limit of a batch; a single envelope may exceed it
  */
 public record NetSettings(
         String bind,
@@ -66,9 +66,9 @@ public record NetSettings(
     private static final String NONE = "none";
 
     /**
-     * The settings that every provider has.
+     * The shared settings, for a provider to declare.
      *
-     * @param codecs the names of the ways to compress, the best first; none is the default
+     * @param codecs the supported compression codecs, the best first; the default is {@code none}
      */
     public static List<Setting> settings(String... codecs) {
         String[] choices = new String[codecs.length + 1];
@@ -178,7 +178,7 @@ public record NetSettings(
                 Math.toIntExact(settings.size(BATCH_BYTES)));
     }
 
-    /** Settings that contradict each other. */
+    /** Finds settings that contradict each other. */
     public static List<SettingProblem> problems(Settings settings) {
         List<SettingProblem> problems = new ArrayList<>();
         List<String> files = List.of(TLS_CERTIFICATE, TLS_KEY, TLS_TRUST);
@@ -199,7 +199,7 @@ public record NetSettings(
         return problems;
     }
 
-    /** TLS files that the node {@code self} cannot use. */
+    /** Finds TLS files that the node {@code self} cannot read or use. */
     public static List<SettingProblem> fileProblems(
             Settings settings, ClusterId cluster, NodeId self) {
         if (!problems(settings).isEmpty()) {

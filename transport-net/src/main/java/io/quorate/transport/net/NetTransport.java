@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One node's end of a network between processes: all parts that do not depend on the protocol of
- * the {@link Network}.
+ * A transport between processes. This class holds everything that does not depend on the wire
+ * protocol; a {@link Network} supplies the rest.
  *
  * <p>It opens two connections to each peer, one for messages and one for bulk, and sends over these
  * only. Envelopes from peers arrive over the connections that the peers open.
@@ -34,8 +34,8 @@ public final class NetTransport implements Transport {
     private static final int PAYLOAD_BYTES_MAX = 1 << 30;
     private static final long CLOSE_NANOS = TimeUnit.MILLISECONDS.toNanos(4_500);
 
-    /** How long connections and listeners may take to end before they are broken off. */
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(2);
+    /** How long connections and listeners get to finish when the transport closes. */
+    private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     /**
      * The parts that exist between start and close.
@@ -52,18 +52,18 @@ public final class NetTransport implements Transport {
     private final Listeners listeners = new Listeners();
     private final Map<NodeId, Link> links = new ConcurrentSkipListMap<>();
 
-    /** The addresses that peers had when this was made. */
+    /** The addresses that the peers had when this transport was created. */
     private final Map<NodeId, String> configured = new HashMap<>();
 
     private volatile @Nullable Running running;
 
-    /** Started or closed, successfully or not. */
+    /** Whether {@link #start} or {@link #close} has been called, even if it failed. */
     private boolean used;
 
     private boolean closed;
 
     /**
-     * Not yet running.
+     * Creates a transport that is not started yet.
      *
      * @throws ConsensusException with {@link ConsensusError.Invalid} if the address is invalid, or
      *     payloads may be larger than 1 GiB
@@ -121,7 +121,8 @@ public final class NetTransport implements Transport {
     /**
      * {@inheritDoc}
      *
-     * <p>Envelopes for a peer are dropped at once if it is neither connected nor being connected.
+     * <p>Envelopes for a peer are dropped at once if there is neither a connection to it nor an
+     * attempt in progress.
      *
      * @throws IllegalArgumentException also if the envelope names another cluster
      */
@@ -207,22 +208,22 @@ public final class NetTransport implements Transport {
 
     @Override
     public void close() {
-        Running ending;
+        Running stopping;
         synchronized (this) {
             used = true;
             closed = true;
-            ending = running;
+            stopping = running;
             running = null;
         }
-        if (ending == null) {
+        if (stopping == null) {
             return;
         }
         long now = System.nanoTime();
-        long patience = now + PATIENCE_NANOS;
-        Link.close(links.values(), patience);
-        ending.network.stop(patience);
-        listeners.close(patience);
-        ending.network.close(now + CLOSE_NANOS);
-        LOG.info("node {} does not listen any more", self());
+        long graceDeadline = now + GRACE_NANOS;
+        Link.close(links.values(), graceDeadline);
+        stopping.network.stop(graceDeadline);
+        listeners.close(graceDeadline);
+        stopping.network.close(now + CLOSE_NANOS);
+        LOG.info("node {} has stopped listening for peers", self());
     }
 }

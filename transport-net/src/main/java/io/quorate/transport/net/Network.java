@@ -8,12 +8,12 @@ import io.quorate.api.HostPort;
 public interface Network {
 
     /**
-     * Begins to listen.
+     * Starts to listen.
      *
      * @param address this node's address
-     * @param inbound decides which nodes may call, and takes the envelopes that they send
+     * @param inbound admits incoming connections, and delivers their envelopes
      * @throws io.quorate.api.ConsensusException with {@link io.quorate.api.ConsensusError.Invalid}
-     *     if it cannot; nothing is held then
+     *     if it cannot listen; it then holds no port and no thread
      */
     Running start(HostPort address, Inbound inbound);
 
@@ -23,18 +23,18 @@ public interface Network {
         /** This node's address, with the actual port. */
         HostPort address();
 
-        /** A way to send to one peer on one channel; not yet open. Called once for each. */
+        /** Creates the unopened sender for one peer and channel. Called once for each pair. */
         Outbound outbound(Link link, Channel channel);
 
         /**
-         * Frees the port and closes all connections that were made to this node, if possible before
-         * a deadline. Every {@link Outbound} is closed already.
+         * Releases the port and closes all incoming connections, if possible before the deadline.
+         * Every {@link Outbound} is already closed.
          */
         void stop(long deadlineNanos);
 
         /**
-         * Ends all threads, and waits until a deadline for them, except for the caller's own.
-         * Called after {@link #stop}, when no listener is called any more unless one blocks.
+         * Stops all threads, and waits until the deadline for all but the calling one. Called after
+         * {@link #stop}. A listener that blocks may still be running, and must be interrupted.
          */
         void close(long deadlineNanos);
     }

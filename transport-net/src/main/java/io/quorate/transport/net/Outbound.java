@@ -3,30 +3,30 @@ package io.quorate.transport.net;
 import io.quorate.api.Envelope;
 
 /**
- * The way to one peer on one channel: a {@link SendQueue}, and a connection that is opened again
- * after each loss, after a {@link Backoff}. It reports to its {@link Link}. Any thread can call its
- * methods; only {@link #awaitClosed} blocks.
+ * Sends to one peer on one channel. It has a {@link SendQueue}, reconnects with {@link Backoff}
+ * after each failure, and reports to its {@link Link}; {@link OutboundState} combines the three.
+ * Any thread can call its methods, and only {@link #awaitClosed} blocks.
  */
 public interface Outbound {
 
-    /** Begins to connect. */
+    /** Starts to connect. */
     void open();
 
-    /** Takes an envelope, if there is room. */
+    /** Queues an envelope; false if the queue is full or closed. */
     boolean offer(Envelope envelope);
 
-    /** How many envelopes wait. */
+    /** The number of queued envelopes. */
     int queued();
 
-    /** Leaves the present connection and makes a new one to where the link is now. */
+    /** Closes the current connection, and connects to the link's current address. */
     void reconnect();
 
-    /** Makes the next attempt to connect now, if it would be later. */
+    /** Starts the next connection attempt now, if it is waiting for its back-off. */
     void nudge();
 
-    /** Disconnects for good. */
+    /** Disconnects permanently. */
     void close();
 
-    /** Waits until a deadline for the end of {@link #close}. */
+    /** Waits until the deadline for {@link #close} to complete. */
     void awaitClosed(long deadlineNanos);
 }

@@ -9,16 +9,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.ToIntFunction;
 
 /**
- * The envelopes that wait for one peer on one channel. Guarded by itself.
+ * The envelopes that wait for one peer on one channel. Thread-safe.
  *
- * <p>Invariant: never more envelopes or bytes of payload than the limits allow.
+ * <p>Invariant: it never holds more envelopes or bytes of payload than the limits allow.
  *
  * <p>It is open while a connection exists or is being opened. While closed it refuses envelopes, so
  * that no outdated ones arrive after an outage.
  */
 public final class SendQueue {
 
-    /** Envelopes in one batch. */
+    /** The most envelopes in one batch. */
     public static final int BATCH_ENVELOPES_MAX = 4_096;
 
     private final TransportLimits limits;
@@ -27,7 +27,7 @@ public final class SendQueue {
     private long bytes;
     private boolean open;
 
-    /** Whether the one thread that takes envelopes is waiting. */
+    /** Whether the sending thread is blocked in {@link #take}. */
     private boolean isAwaited;
 
     private boolean isWoken;
@@ -35,14 +35,14 @@ public final class SendQueue {
     /**
      * Creates an empty, closed queue.
      *
-     * @param encodedBytes the most bytes that an envelope takes in a batch
+     * @param encodedBytes an upper bound for the size of an envelope in a batch
      */
     public SendQueue(TransportLimits limits, ToIntFunction<Envelope> encodedBytes) {
         this.limits = limits;
         this.encodedBytes = encodedBytes;
     }
 
-    /** Takes an envelope, if there is room. */
+    /** Queues an envelope; false if the queue is full or closed. */
     public synchronized boolean offer(Envelope envelope) {
         int size = envelope.payload().size();
         if (!open
@@ -60,16 +60,16 @@ public final class SendQueue {
     }
 
     /**
-     * Waits for envelopes, for a wake-up or close, or until the time is up; then removes the
+     * Waits for an envelope, {@link #wake}, {@link #close} or the timeout; then removes the
      * envelopes that fit into one batch, in order.
      *
-     * @param encodedBytesMax the size of the batch, which one envelope alone may exceed
-     * @return no envelope only if none waits
+     * @param encodedBytesMax the size limit of the batch; a single envelope may exceed it
+     * @return an empty list only if the queue is empty
      */
-    public synchronized List<Envelope> take(int encodedBytesMax, long patienceNanos)
+    public synchronized List<Envelope> take(int encodedBytesMax, long timeoutNanos)
             throws InterruptedException {
-        long deadline = System.nanoTime() + patienceNanos;
-        long left = patienceNanos;
+        long deadline = System.nanoTime() + timeoutNanos;
+        long left = timeoutNanos;
         while (open && !isWoken && waiting.isEmpty() && left > 0) {
             isAwaited = true;
             TimeUnit.NANOSECONDS.timedWait(this, left);
@@ -84,7 +84,7 @@ public final class SendQueue {
      * Removes the envelopes that fit into one batch, in order: at least one, unless the queue is
      * empty.
      *
-     * @param encodedBytesMax the size of the batch, which one envelope alone may exceed
+     * @param encodedBytesMax the size limit of the batch; a single envelope may exceed it
      */
     public synchronized List<Envelope> gather(int encodedBytesMax) {
         List<Envelope> batch = new ArrayList<>(Math.min(waiting.size(), BATCH_ENVELOPES_MAX));
@@ -102,13 +102,13 @@ public final class SendQueue {
         return batch;
     }
 
-    /** Lets the present or next take return at once. */
+    /** Makes the current or the next {@link #take} return at once. */
     public synchronized void wake() {
         isWoken = true;
         notifyAll();
     }
 
-    /** Takes envelopes from now on. */
+    /** Accepts envelopes from now on. */
     public synchronized void open() {
         open = true;
     }
@@ -116,14 +116,14 @@ public final class SendQueue {
     /** Closes the queue, and returns the number of envelopes that it dropped. */
     public synchronized int close() {
         open = false;
-        int thrown = waiting.size();
+        int dropped = waiting.size();
         waiting.clear();
         bytes = 0;
         notifyAll();
-        return thrown;
+        return dropped;
     }
 
-    /** How many envelopes wait. */
+    /** The number of queued envelopes. */
     public synchronized int size() {
         return waiting.size();
     }

@@ -18,7 +18,7 @@ import java.util.Optional;
  *
  * @param certificate the node's certificate chain
  * @param key its private key, without a password
- * @param trust the authorities that sign for nodes
+ * @param trust the certificate authorities that sign the certificates of nodes
  */
 public record TlsFiles(Path certificate, Path key, Path trust) {
 
@@ -58,7 +58,10 @@ public record TlsFiles(Path certificate, Path key, Path trust) {
         }
     }
 
-    /** Why {@code self} cannot use these files, by the settings that name them. */
+    /**
+     * The reasons why {@code self} cannot use these files, each with the setting that names the
+     * file.
+     */
     List<SettingProblem> problems(CertificateIdentity self) {
         List<SettingProblem> problems = new ArrayList<>();
         SettingProblem.ofUnreadable(NetSettings.TLS_CERTIFICATE, certificate)
@@ -75,10 +78,7 @@ public record TlsFiles(Path certificate, Path key, Path trust) {
         return problems;
     }
 
-    /**
-     * A version of each file, which differs when the file is written again; empty for a missing
-     * one.
-     */
+    /** The modification time and size of each file, to detect changes; empty for a missing file. */
     List<Object> versions() {
         return List.of(version(certificate), version(key), version(trust));
     }

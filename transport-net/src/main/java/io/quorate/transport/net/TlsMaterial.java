@@ -10,7 +10,7 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 
 /**
- * The content of the TLS files; the key is that of the first certificate.
+ * The parsed content of the TLS files. The key belongs to the first certificate of the chain.
  *
  * @param chain this node's certificate, followed by its intermediate authorities
  * @param key its private key
@@ -25,9 +25,9 @@ public record TlsMaterial(
     }
 
     /**
-     * A manager that trusts certificates which the authorities have signed.
+     * A trust manager that accepts the certificates which the authorities have signed.
      *
-     * @throws GeneralSecurityException if this Java has none
+     * @throws GeneralSecurityException if the JDK provides no such manager
      */
     public X509TrustManager trustManager() throws GeneralSecurityException, IOException {
         KeyStore trusted = KeyStore.getInstance("PKCS12");

@@ -13,14 +13,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The TLS files of a node, read again when they change. They are checked before they are used: the
- * certificate must name the node, and the key must be that of the certificate.
+ * Loads the TLS files of a node, and reloads them when they change. They are checked before they
+ * are used: the certificate must name the node, and the key must be that of the certificate.
  */
 public final class TlsReload {
 
     private static final Logger LOG = LoggerFactory.getLogger(TlsReload.class);
 
-    /** Uses the content of the files. */
+    /** Receives the content of the files after each load. */
     @FunctionalInterface
     public interface Taker {
 
@@ -31,11 +31,11 @@ public final class TlsReload {
     private final TlsFiles files;
     private final CertificateIdentity self;
     private final Taker taker;
-    private List<Object> seen;
-    private String told = "";
+    private List<Object> loadedVersions;
+    private String loggedProblem = "";
 
     /**
-     * Reads the files and hands over their content.
+     * Reads the files, and passes their content to {@code taker}.
      *
      * @param self the identity that the certificate must name
      * @throws ConsensusException with {@link ConsensusError.Invalid} if they cannot be used; the
@@ -45,7 +45,7 @@ public final class TlsReload {
         this.files = files;
         this.self = self;
         this.taker = taker;
-        this.seen = files.versions();
+        this.loadedVersions = files.versions();
         load();
     }
 
@@ -54,19 +54,20 @@ public final class TlsReload {
      */
     public synchronized void reloadIfChanged() {
         List<Object> now = files.versions();
-        if (now.equals(seen)) {
+        if (now.equals(loadedVersions)) {
             return;
         }
         try {
             load();
-            // Not before: a file that could not be read may be the same when it can be.
-            seen = now;
-            told = "";
-            LOG.info("{} took new TLS files, {}", self, files.certificate());
+            // Set only after a successful load: an unreadable file can become readable without
+            // changing its time or size.
+            loadedVersions = now;
+            loggedProblem = "";
+            LOG.info("{} loaded new TLS files, {}", self, files.certificate());
         } catch (RuntimeException e) {
             String why = String.valueOf(e.getMessage());
-            if (!why.equals(told)) {
-                told = why;
+            if (!why.equals(loggedProblem)) {
+                loggedProblem = why;
                 LOG.warn("{} keeps its old TLS files: {}", self, why);
             }
         }
@@ -81,7 +82,7 @@ public final class TlsReload {
         }
     }
 
-    /** The identity of the other end of a connection, by its certificate. */
+    /** The identity in the certificate of the other end of a connection. */
     public static Optional<CertificateIdentity> peer(SSLSession session) {
         try {
             return CertificateIdentity.of(session.getPeerCertificates()[0]);

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The parts that need no network. */
-class PartsTest {
+class BuildingBlocksTest {
 
     private static Envelope of(int bytes) {
         return TransportRig.envelope(ONE, TWO, Bytes.wrap(new byte[bytes]));
@@ -55,8 +55,9 @@ class PartsTest {
     }
 
     @Test
-    void aQueueTakesNothingUntilItIsOpen() {
-        SendQueue queue = new SendQueue(new TransportLimits(100, 3, 100), PartsTest::encoded);
+    void aQueueAcceptsNothingUntilItIsOpen() {
+        SendQueue queue =
+                new SendQueue(new TransportLimits(100, 3, 100), BuildingBlocksTest::encoded);
         assertThat(queue.offer(of(1))).isFalse();
         queue.open();
         assertThat(queue.offer(of(1))).isTrue();
@@ -67,7 +68,8 @@ class PartsTest {
 
     @Test
     void aQueueIsBoundedInEnvelopesAndInBytes() {
-        SendQueue queue = new SendQueue(new TransportLimits(100, 3, 100), PartsTest::encoded);
+        SendQueue queue =
+                new SendQueue(new TransportLimits(100, 3, 100), BuildingBlocksTest::encoded);
         queue.open();
         assertThat(queue.offer(of(100))).isTrue();
         assertThat(queue.offer(of(1))).isFalse();
@@ -82,7 +84,7 @@ class PartsTest {
     @Test
     void aBatchEndsBeforeItGrowsTooLargeButHoldsAtLeastOne() {
         SendQueue queue =
-                new SendQueue(new TransportLimits(1_000, 100, 10_000), PartsTest::encoded);
+                new SendQueue(new TransportLimits(1_000, 100, 10_000), BuildingBlocksTest::encoded);
         queue.open();
         int each = encoded(of(100));
         for (int i = 0; i < 5; i++) {
@@ -98,7 +100,8 @@ class PartsTest {
 
     @Test
     void takeIsWokenByAnEnvelopeOrByHand() throws InterruptedException {
-        SendQueue queue = new SendQueue(new TransportLimits(100, 3, 100), PartsTest::encoded);
+        SendQueue queue =
+                new SendQueue(new TransportLimits(100, 3, 100), BuildingBlocksTest::encoded);
         queue.open();
         BlockingQueue<List<Envelope>> taken = new ArrayBlockingQueue<>(2);
         Thread taker =
@@ -120,7 +123,7 @@ class PartsTest {
     }
 
     @Test
-    void envelopesOfAnOlderConnectionAreThrownAway() {
+    void envelopesOfAnOlderConnectionAreDropped() {
         List<String> ended = new ArrayList<>();
         Inflow older = why -> ended.add("older");
         Inflow newer = why -> ended.add("newer");
@@ -169,7 +172,7 @@ class PartsTest {
     }
 
     @Test
-    void oneListenerThatMayTakeItsTimeIsEnoughForAWorker() {
+    void oneListenerThatMayBlockRequiresAWorker() {
         Listeners listeners = new Listeners();
         assertThat(listeners.arePrompt()).isTrue();
         listeners.listen(0, EnvelopeListener.prompt((channel, envelope) -> {}));
@@ -184,7 +187,7 @@ class PartsTest {
     }
 
     @Test
-    void callersThatAreNoPeersAreFewAndPeersAlwaysFindRoom() {
+    void nonPeersAreLimitedAndPeersAreAlwaysAdmitted() {
         Callers callers = new Callers(node -> node.equals(ONE));
         for (int i = 0; i < Inbound.STRANGERS_MAX; i++) {
             assertThat(callers.enter(NodeId.of(100 + i), Channel.BULK)).isPresent();

@@ -28,12 +28,12 @@ class GreetingTest {
     }
 
     @Test
-    void aCallerIsToldWhatDiffersAndBothValues() {
+    void aRefusalNamesWhatDiffersAndBothValues() {
         assertThat(refusedCaller(greeting(TWO, ONE), Optional.empty())).isEmpty();
         assertThat(refusedCaller(greeting(TWO, THREE), Optional.empty()))
                 .isEqualTo("wrong node: expected '1', found '3'");
         assertThat(refusedCaller(greeting(ONE, ONE), Optional.empty()))
-                .contains("another of its number");
+                .contains("another node with the same ID");
     }
 
     @Test
@@ -41,27 +41,27 @@ class GreetingTest {
         CertificateIdentity two = new CertificateIdentity(TransportRig.CLUSTER, TWO);
         CertificateIdentity three = new CertificateIdentity(TransportRig.CLUSTER, THREE);
         CertificateIdentity elsewhere = new CertificateIdentity(new ClusterId("other"), TWO);
-        Greeting said = greeting(TWO, ONE);
-        assertThat(refusedCaller(said, Optional.of(two))).isEmpty();
-        assertThat(refusedCaller(said, Optional.of(three)))
+        Greeting sent = greeting(TWO, ONE);
+        assertThat(refusedCaller(sent, Optional.of(two))).isEmpty();
+        assertThat(refusedCaller(sent, Optional.of(three)))
                 .isEqualTo(
                         "wrong certificate: expected 'quorate://rig/node/2',"
                                 + " found 'quorate://rig/node/3'");
-        assertThat(refusedCaller(said, Optional.of(elsewhere)))
+        assertThat(refusedCaller(sent, Optional.of(elsewhere)))
                 .contains("'quorate://other/node/2'");
-        assertThat(Greeting.refuseCalled(handshake(ONE), said, TWO, true, Optional.of(two)))
+        assertThat(Greeting.refuseCalled(handshake(ONE), sent, TWO, true, Optional.of(two)))
                 .isEmpty();
-        assertThat(Greeting.refuseCalled(handshake(ONE), said, TWO, true, Optional.of(three)))
+        assertThat(Greeting.refuseCalled(handshake(ONE), sent, TWO, true, Optional.of(three)))
                 .isPresent();
     }
 
     @Test
     void withTlsACertificateThatNamesNoNodeIsRefused() {
-        Greeting said = greeting(TWO, ONE);
-        assertThat(Greeting.refuseCaller(handshake(ONE), said, true, Optional.empty()))
+        Greeting sent = greeting(TWO, ONE);
+        assertThat(Greeting.refuseCaller(handshake(ONE), sent, true, Optional.empty()))
                 .map(ConsensusError::message)
                 .contains("wrong certificate: expected 'quorate://rig/node/2', found 'no node'");
-        assertThat(Greeting.refuseCalled(handshake(ONE), said, TWO, true, Optional.empty()))
+        assertThat(Greeting.refuseCalled(handshake(ONE), sent, TWO, true, Optional.empty()))
                 .isPresent();
     }
 }

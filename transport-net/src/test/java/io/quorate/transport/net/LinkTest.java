@@ -11,7 +11,7 @@ class LinkTest {
     private final Link link = new Link(NodeId.of(2), "localhost:1", null);
 
     @Test
-    void tellsWhenItsConnectionWasLostAndNotThatThereWasNone() {
+    void reportsTheTimeOfALossOnlyIfThereWasAConnection() {
         link.disconnected(Channel.MESSAGES, "refused");
         assertThat(link.toPeerLink().lostMillis()).isEqualTo(-1);
         link.connected(Channel.MESSAGES);

@@ -44,7 +44,7 @@ class TlsReloadTest {
     }
 
     @Test
-    void filesAreTakenAtTheStartAndWhenTheyChanged() {
+    void filesAreLoadedAtTheStartAndWhenTheyChanged() {
         assertThat(taken).hasSize(1);
         reload.reloadIfChanged();
         assertThat(taken).hasSize(1);
@@ -57,7 +57,7 @@ class TlsReloadTest {
     }
 
     @Test
-    void filesThatCannotBeUsedAreNotTakenAndGoodOnesAreAfterwards() throws IOException {
+    void filesThatCannotBeUsedAreNotLoadedAndGoodOnesAreAfterwards() throws IOException {
         Files.writeString(files.certificate(), "nonsense");
         reload.reloadIfChanged();
         Files.delete(files.certificate());
@@ -87,7 +87,7 @@ class TlsReloadTest {
     }
 
     @Test
-    void filesThatCouldNotBeTakenAreTriedAgainThoughTheyAreTheSame() {
+    void filesThatCouldNotBeLoadedAreRetriedThoughTheyAreTheSame() {
         AtomicBoolean fails = new AtomicBoolean();
         TlsReload passing =
                 new TlsReload(

@@ -16,9 +16,9 @@ import org.apache.thrift.protocol.TType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the batches of one sender straight into envelopes, as the generated structs would, without
- * an object for each item. Fields that are unknown, or of another type, are skipped; if a field
- * comes twice, the last one counts.
+ * Decodes the batches of one sender directly into envelopes, without the object per item that the
+ * generated structs would allocate. Fields with an unknown ID or an unexpected type are skipped. If
+ * a field occurs twice, the last value counts.
  */
 final class BatchReader {
 
@@ -34,22 +34,22 @@ final class BatchReader {
         this.payloadBytesMax = payloadBytesMax;
     }
 
-    /** Reads a value where it stands. */
+    /** Reads the value at the current position of the input. */
     private interface Reader {
         List<Envelope> read(TProtocol in) throws TException;
     }
 
-    /** The batch among the arguments of a call that delivers it. */
+    /** Reads the arguments of a {@code deliver} call, and returns their batch. */
     List<Envelope> argument(TProtocol in) throws TException {
         return first(in, TType.STRUCT, this::batch);
     }
 
-    /** A batch, whose payloads share the bytes that {@code in} reads. */
+    /** Reads a batch. Its payloads share the array that {@code in} reads from. */
     List<Envelope> batch(TProtocol in) throws TException {
         return first(in, TType.LIST, this::items);
     }
 
-    /** Field 1 of a struct, which must be there. */
+    /** Reads a struct, and returns the value of its required field 1. */
     private static List<Envelope> first(TProtocol in, byte type, Reader reader) throws TException {
         @Nullable List<Envelope> batch = null;
         in.readStructBegin();

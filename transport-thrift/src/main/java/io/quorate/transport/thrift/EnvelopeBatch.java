@@ -11,8 +11,8 @@ import org.apache.thrift.protocol.TStruct;
 import org.apache.thrift.protocol.TType;
 
 /**
- * A batch on its way out, written straight from its envelopes. The generated struct can read it;
- * here there is no object for each item, so {@code getItems} has none.
+ * An outgoing batch that is encoded directly from its envelopes, in the format of the generated
+ * struct. It allocates no object per item, so {@code getItems} does not return them.
  */
 final class EnvelopeBatch extends Batch {
 
@@ -58,7 +58,7 @@ final class EnvelopeBatch extends Batch {
         out.writeStructEnd();
     }
 
-    /** Zeros are left out: a reader takes a missing number for 0. */
+    /** Omits a field whose value is 0, which is what a reader assumes for a missing number. */
     private static void write(TProtocol out, TField field, int value) throws TException {
         if (value == 0) {
             return;

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.zip.DataFormatException;
 
-/** The frames that come in. For one thread at a time. */
+/** Reads length-prefixed frames from a stream. Not thread-safe. */
 final class FrameInput {
 
     private final DataInputStream in;
@@ -19,8 +19,8 @@ final class FrameInput {
     /**
      * Waits for the next frame.
      *
-     * @param bytesMax the size of the largest frame
-     * @throws DataFormatException if the frame announces another size than 1 to {@code bytesMax}
+     * @param bytesMax the size limit for the frame
+     * @throws DataFormatException if the frame announces a size outside 1 to {@code bytesMax}
      * @throws EOFException if the connection ended
      */
     byte[] next(int bytesMax) throws IOException, DataFormatException {
@@ -31,7 +31,7 @@ final class FrameInput {
                             + Integer.toUnsignedString(size)
                             + " bytes, where 1 to "
                             + bytesMax
-                            + " are taken");
+                            + " are allowed");
         }
         byte[] frame = new byte[size];
         in.readFully(frame);

@@ -9,15 +9,15 @@ import org.apache.thrift.transport.TEndpointTransport;
 import org.apache.thrift.transport.TTransportException;
 
 /**
- * Gathers written bytes until {@link #flush}, which sends them as one frame in one write. For one
- * thread at a time.
+ * Buffers written bytes until {@link #flush}, which sends them as one frame in one write. Not
+ * thread-safe.
  */
 final class FrameOutput extends TEndpointTransport {
 
     private static final int HEADER_BYTES = 4;
     private static final int BYTES_MIN = 4 << 10;
 
-    /** A larger buffer is not kept. */
+    /** A buffer that has grown beyond this size is released after the flush. */
     private static final int BYTES_KEPT = 512 << 10;
 
     private final OutputStream out;
@@ -32,7 +32,7 @@ final class FrameOutput extends TEndpointTransport {
 
     @Override
     public void write(byte[] bytes, int offset, int length) {
-        makeRoom(length);
+        ensureCapacity(length);
         System.arraycopy(bytes, offset, buffer, end, length);
         end += length;
     }
@@ -40,18 +40,18 @@ final class FrameOutput extends TEndpointTransport {
     @Override
     public int write(ByteBuffer bytes) {
         int length = bytes.remaining();
-        makeRoom(length);
+        ensureCapacity(length);
         bytes.get(buffer, end, length);
         end += length;
         return length;
     }
 
-    /** Bytes of all frames so far. */
+    /** The size of all frames written so far. */
     long written() {
         return written;
     }
 
-    private void makeRoom(int length) {
+    private void ensureCapacity(int length) {
         if (length > buffer.length - end) {
             long needed = (long) end + length;
             long grown = Math.max(needed, 2L * buffer.length);

@@ -17,9 +17,9 @@ import org.apache.thrift.protocol.TProtocol;
 import org.apache.thrift.protocol.TProtocolException;
 
 /**
- * Reads the frames of one sender after its handshake. Its memory is proportional to the size of a
- * frame or, if that is compressed, to the largest batch, even if the content is malicious. For one
- * thread at a time.
+ * Decodes the frames that one sender sends after its handshake. Its memory use is proportional to
+ * the size of a frame or, if that is compressed, to the largest batch, even if the content is
+ * malicious. Not thread-safe.
  */
 final class FrameReader {
 
@@ -35,16 +35,18 @@ final class FrameReader {
     }
 
     /**
-     * The envelopes in {@code frame}, whose payloads may share its bytes; none if it is a beat.
+     * The envelopes in {@code frame}, whose payloads may share its bytes; none if it is a
+     * keep-alive.
      *
-     * @throws TException if it is no call of the protocol, or an invalid one
+     * @throws TException if the frame is not a valid call of the protocol
      */
     List<Envelope> read(byte[] frame) throws TException {
         ping = 0;
         TProtocol in = Wire.reader(frame);
         TMessage message = in.readMessageBegin();
         if (message.type != TMessageType.ONEWAY) {
-            throw invalid("a message of type " + message.type + " where only oneway calls are");
+            throw invalid(
+                    "a message of type " + message.type + " where only oneway calls are allowed");
         }
         switch (message.name) {
             case "beat":
@@ -63,7 +65,7 @@ final class FrameReader {
         }
     }
 
-    /** The question in the frame that was read last; 0 if there is none. */
+    /** The ping in the frame that was read last; 0 if it had none. */
     long ping() {
         return ping;
     }
@@ -84,7 +86,7 @@ final class FrameReader {
                             + size
                             + " bytes, where 1 to "
                             + Wire.batchBytesMax(limits)
-                            + " are taken");
+                            + " are allowed");
         }
         byte[] plain = new byte[size];
         if (unpack(packed.zstd, plain) != size) {
@@ -94,7 +96,8 @@ final class FrameReader {
     }
 
     /**
-     * The number of unpacked bytes; negative if {@code zstd} is invalid or {@code plain} too small.
+     * Decompresses into {@code plain}, and returns the size; negative if {@code zstd} is invalid or
+     * {@code plain} too small.
      */
     private static long unpack(ByteBuffer zstd, byte[] plain) {
         int offset = zstd.arrayOffset() + zstd.position();

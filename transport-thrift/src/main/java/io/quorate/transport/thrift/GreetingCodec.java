@@ -11,7 +11,7 @@ import org.apache.thrift.TException;
 import org.apache.thrift.protocol.TProtocolException;
 import org.jspecify.annotations.Nullable;
 
-/** Greetings as Thrift carries them, with the channel of the connection. */
+/** Converts between a greeting with the channel of its connection, and Thrift's {@link Hello}. */
 final class GreetingCodec {
 
     private GreetingCodec() {}

@@ -26,7 +26,7 @@ import org.apache.thrift.protocol.TProtocol;
  */
 final class OutboundConnection implements SocketProtocol.Connection {
 
-    /** The fastest level, which is still much faster than gzip at a similar ratio. */
+    /** A low level, chosen for speed. */
     private static final int ZSTD_LEVEL = 1;
 
     /** Smaller batches are not compressed. */

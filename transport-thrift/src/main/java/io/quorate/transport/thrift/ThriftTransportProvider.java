@@ -16,7 +16,7 @@ import io.quorate.transport.net.NetTransport;
 import java.util.List;
 import java.util.Optional;
 
-/** Makes transports that speak Thrift. Addresses are {@code host:port}. */
+/** Creates transports over Thrift. Addresses are {@code host:port}. */
 public final class ThriftTransportProvider implements TransportProvider {
 
     @Override

@@ -21,11 +21,10 @@ import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * TLS with certificates on both sides. New connections use new files; existing ones continue with
- * the old ones.
+ * Mutual TLS. Connections that are opened after a change of the files use the new ones.
  *
- * <p>The caller checks that the certificate names the host it called, unless the settings say
- * otherwise. The handshake that follows checks on both sides that it names the node.
+ * <p>The caller checks that the peer's certificate names the host that it dialed, unless {@code
+ * tls_host_name} is off. The handshake that follows checks on both sides that it names the node.
  */
 final class Tls {
 
@@ -49,7 +48,7 @@ final class Tls {
         this.reload = new TlsReload(files, self, material -> context.set(context(material)));
     }
 
-    /** The caller's end of a connection to {@code address}. */
+    /** Layers the client side of TLS over a socket that is connected to {@code address}. */
     SSLSocket client(Socket connected, HostPort address) throws IOException {
         SSLSocket socket = layer(connected, address.host(), address.port());
         socket.setUseClientMode(true);
@@ -62,7 +61,7 @@ final class Tls {
         return socket;
     }
 
-    /** The called end of a connection. */
+    /** Layers the server side of TLS over an accepted socket. */
     SSLSocket server(Socket accepted) throws IOException {
         SSLSocket socket =
                 layer(accepted, accepted.getInetAddress().getHostAddress(), accepted.getPort());
@@ -94,8 +93,8 @@ final class Tls {
         KeyManagerFactory keys =
                 KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         keys.init(store, NO_PASSWORD);
-        SSLContext made = SSLContext.getInstance("TLS");
-        made.init(keys.getKeyManagers(), new TrustManager[] {material.trustManager()}, null);
-        return made;
+        SSLContext created = SSLContext.getInstance("TLS");
+        created.init(keys.getKeyManagers(), new TrustManager[] {material.trustManager()}, null);
+        return created;
     }
 }

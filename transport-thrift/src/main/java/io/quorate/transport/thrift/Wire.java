@@ -10,13 +10,16 @@ import org.apache.thrift.protocol.TCompactProtocol;
 import org.apache.thrift.protocol.TProtocol;
 import org.apache.thrift.transport.TMemoryInputTransport;
 
-/** Bounds of the protocol, and the reader of its messages. */
+/** The size limits of the protocol, and a decoder that enforces them. */
 final class Wire {
 
-    /** The first frame of a connection, in both directions. */
+    /**
+     * The size limit for a handshake frame in either direction, and for the called side's
+     * keep-alives.
+     */
     static final int HELLO_BYTES_MAX = 1_024;
 
-    /** Envelopes in one batch, and members of anything else that Thrift counts. */
+    /** The most envelopes in one batch, and the most elements in any other Thrift container. */
     static final int ITEMS_MAX = SendQueue.BATCH_ENVELOPES_MAX;
 
     /** The most bytes of an envelope without its payload. */
@@ -46,12 +49,12 @@ final class Wire {
         return batchBytesMax(limits) + MESSAGE_BYTES_MAX;
     }
 
-    /** The most bytes that {@code envelope} takes in a batch. */
+    /** An upper bound for the encoded size of {@code envelope} in a batch. */
     static int itemBytesMax(Envelope envelope) {
         return envelope.payload().size() + ITEM_BYTES_MAX;
     }
 
-    /** Reads from {@code bytes} and never takes memory beyond their size for anything in them. */
+    /** A decoder for {@code bytes} that rejects any length field which exceeds their size. */
     static TProtocol reader(byte[] bytes) throws TException {
         TConfiguration bounds = new TConfiguration(bytes.length, bytes.length, DEPTH_MAX);
         return new TCompactProtocol(

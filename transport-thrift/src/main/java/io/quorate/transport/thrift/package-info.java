@@ -1,6 +1,6 @@
 /**
- * Envelopes over TCP in Thrift's framed compact protocol: connections that stay, batches that
- * gather, TLS with certificates on both sides.
+ * A transport over long-lived TCP connections, in Thrift's framed compact protocol, with batching
+ * and optional mutual TLS.
  */
 @NullMarked
 package io.quorate.transport.thrift;

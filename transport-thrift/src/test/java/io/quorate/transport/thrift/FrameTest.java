@@ -320,12 +320,12 @@ class FrameTest {
 
     @Example
     void aHundredThousandMutatedGreetingsAreReadOrRefusedInBoundedMemory() {
-        Greeting said =
+        Greeting sent =
                 new Greeting(
                         TransportRig.handshake(TransportRig.ONE),
                         Optional.of(TransportRig.TWO),
                         1_000);
-        byte[] frame = frame(client -> client.send_hello(GreetingCodec.encode(said, Channel.BULK)));
+        byte[] frame = frame(client -> client.send_hello(GreetingCodec.encode(sent, Channel.BULK)));
         mutate(
                 frame,
                 100_000,

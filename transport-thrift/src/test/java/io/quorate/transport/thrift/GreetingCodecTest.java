@@ -28,7 +28,7 @@ class GreetingCodecTest {
     }
 
     @Test
-    void aGreetingArrivesAsItWasSaid() throws TException {
+    void aGreetingArrivesAsItWasSent() throws TException {
         Handshake extreme =
                 new Handshake(
                         new ClusterId("c".repeat(64)),
@@ -49,7 +49,7 @@ class GreetingCodecTest {
     }
 
     @Test
-    void nonsenseIsNoGreeting() {
+    void invalidGreetingsAreRejected() {
         assertNonsense(hello -> hello.setCluster("a b"));
         assertNonsense(hello -> hello.setCluster(null));
         assertNonsense(hello -> hello.setSender(0));

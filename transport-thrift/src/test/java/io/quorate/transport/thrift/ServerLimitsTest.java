@@ -63,7 +63,7 @@ class ServerLimitsTest {
     }
 
     @Test
-    void aCallerMadeOfThriftsOwnPartsIsUnderstood() throws Exception {
+    void aStockThriftClientIsUnderstood() throws Exception {
         try (StockClient caller = new StockClient(two.address())) {
             Answer answer = caller.hello(ONE, TWO);
             assertThat(answer.getRefusal()).isNull();
@@ -75,7 +75,7 @@ class ServerLimitsTest {
     }
 
     @Test
-    void aCallerThatBelongsElsewhereIsToldWhy() throws Exception {
+    void aCallerOfAnotherClusterReceivesTheReason() throws Exception {
         try (StockClient caller = new StockClient(two.address())) {
             Answer answer = caller.hello(ONE, THREE);
             assertThat(answer.getRefusal()).isEqualTo("wrong node: expected '2', found '3'");
@@ -125,7 +125,7 @@ class ServerLimitsTest {
     }
 
     @Test
-    void aConnectionThatSaysNothingIsClosed() throws Exception {
+    void aConnectionThatSendsNothingIsClosed() throws Exception {
         Transport quick =
                 rig.start(
                         THREE,
@@ -157,7 +157,7 @@ class ServerLimitsTest {
     }
 
     @Test
-    void aCallerThatFallsSilentIsLeft() throws Exception {
+    void aCallerThatFallsSilentIsDisconnected() throws Exception {
         Transport quick =
                 rig.start(
                         THREE,
@@ -172,10 +172,10 @@ class ServerLimitsTest {
     /** Of 500 idle connections only some keep a thread, and peers are served meanwhile. */
     @Test
     void idleConnectionsKeepNobodyOut() throws Exception {
-        Transport patient =
+        Transport lenient =
                 rig.start(
                         THREE, new TransportRig.Arrivals(), with(QUICK, "connect_timeout", "60s"));
-        HostPort where = HostPort.parse(patient.address());
+        HostPort where = HostPort.parse(lenient.address());
         List<Socket> idle = new ArrayList<>();
         try {
             for (int i = 0; i < 500; i++) {
@@ -184,7 +184,7 @@ class ServerLimitsTest {
             await(
                     "strangers to be thrown out",
                     () -> threads() <= SocketNetwork.HANDSHAKING_MAX + 8);
-            try (StockClient caller = new StockClient(patient.address())) {
+            try (StockClient caller = new StockClient(lenient.address())) {
                 assertThat(caller.hello(ONE, THREE).getRefusal()).isNull();
             }
             assertThat(threads()).isGreaterThan(SocketNetwork.HANDSHAKING_MAX / 2);
@@ -202,7 +202,7 @@ class ServerLimitsTest {
     }
 
     @Test
-    void callersThatAreNoPeersAreFew() throws Exception {
+    void nonPeersAreLimited() throws Exception {
         List<StockClient> callers = new ArrayList<>();
         try {
             for (int i = 0; i < Inbound.STRANGERS_MAX; i++) {

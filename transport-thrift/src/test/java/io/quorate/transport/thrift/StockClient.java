@@ -61,7 +61,7 @@ final class StockClient implements AutoCloseable {
         try {
             byte[] some = new byte[1_024];
             while (socket.getInputStream().read(some) >= 0) {
-                // Beats, most likely.
+                // Most likely keep-alives.
             }
         } catch (java.net.SocketTimeoutException e) {
             throw new AssertionError("the connection stands", e);
