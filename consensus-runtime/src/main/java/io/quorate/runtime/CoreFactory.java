@@ -5,7 +5,7 @@ import io.quorate.api.NodeId;
 import java.time.Duration;
 
 /**
- * Makes cores of one protocol.
+ * Creates the cores of one protocol.
  *
  * @param <M> the core's messages
  */
@@ -15,12 +15,12 @@ public interface CoreFactory<M> {
     ProtocolCore<M> create(CoreContext context);
 
     /**
-     * The parameters that every core gets.
+     * The parameters that every core receives.
      *
      * @param self this node
      * @param initialMembers the members of a group that has no history yet
-     * @param seed the seed of its pseudo-random numbers
-     * @param tick the time between two {@link Input.Tick}
+     * @param seed the seed for the core's pseudo-random numbers
+     * @param tick the time between two {@link Input.Tick} inputs
      */
     record CoreContext(NodeId self, Membership initialMembers, long seed, Duration tick) {}
 }

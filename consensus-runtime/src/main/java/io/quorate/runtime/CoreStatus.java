@@ -7,16 +7,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The status of a core. {@code sinceContactMillis} of its peers counts ticks; the host turns them
- * into milliseconds.
+ * The status of a core. In {@code peers}, the core reports {@code sinceContactMillis} in ticks; the
+ * host converts the value to milliseconds.
  *
- * @param role the role, in the core's own word
- * @param leading whether it believes that it leads
- * @param leader the leader it believes in
- * @param epoch the newest epoch it has seen
- * @param decided the newest position it knows to be decided, with all before it
- * @param membership the members in force
- * @param peers the others
+ * @param role the node's role, named as the protocol names it
+ * @param leading whether this node believes that it is the leader
+ * @param leader the node that this node believes to be the leader
+ * @param epoch the highest epoch that this node has seen
+ * @param decided the highest position up to which this node knows all positions to be decided
+ * @param membership the membership in effect
+ * @param peers the other members
  */
 public record CoreStatus(
         String role,

@@ -7,8 +7,8 @@ import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 
 /**
- * Collects the effects that a core requests. The host carries them out together for a whole batch
- * of steps, after the steps have ended and the core's invariants hold.
+ * Collects the effects that a core requests. The host executes the effects of a batch of steps
+ * together, after the last step has returned and the core's invariants have been checked.
  *
  * @param <M> the core's messages
  */
@@ -17,7 +17,8 @@ public interface Effects<M> {
     /**
      * Appends a record to the log.
      *
-     * @return its LSN; {@link Input.Durable} reports when it is durable
+     * @return the record's log sequence number (LSN); {@link Input.Durable} reports when the record
+     *     is durable
      */
     long append(Bytes record);
 
@@ -25,100 +26,116 @@ public interface Effects<M> {
     void send(NodeId to, M message);
 
     /**
-     * Sends a message as soon as everything this group has appended so far is durable, even if that
-     * is nothing new. Use it for every message on which another node may rely, because this node
-     * must still know its content after a crash.
+     * Sends a message once all records that this group has appended so far are durable, including
+     * those of earlier batches. Use it for every message that another node may rely on, because
+     * this node must still honor such a message after a crash.
      */
     void sendWhenDurable(NodeId to, M message);
 
     /**
-     * Gives a proposal its place. If the position is decided in this epoch, so is the proposal.
+     * Assigns a log position to a proposal. If that position is decided in the same epoch, the
+     * proposal has succeeded.
      *
-     * @param id the id of {@link Input.Proposed}
+     * @param id the ID from {@link Input.Proposed}
      */
     void assign(long id, long position, long epoch);
 
     /**
-     * A command is decided. Called in the order of the positions, once for each position above
-     * {@link ProtocolCore#start}'s {@code applied}, with no gaps that are not {@link
-     * #decideInternal}.
+     * Reports a decided command. For each position above the {@code applied} argument of {@link
+     * ProtocolCore#start}, the core calls either this method or {@link #decideInternal} exactly
+     * once, in position order.
      */
     void decide(long position, long epoch, Bytes command);
 
-    /** A position is decided for something of the core's own, with nothing to apply. */
+    /**
+     * Reports a decided position that holds an internal entry of the protocol, such as a no-op or a
+     * membership change. The state machine has nothing to apply for it.
+     */
     void decideInternal(long position, long epoch);
 
     /**
-     * This node stops working on the proposals that were assigned and not decided. Their outcome
-     * stays open.
+     * Fails all proposals that have a position but are not decided yet. Their callers receive an
+     * unknown outcome, because these proposals may still be decided.
      */
     void abandonProposals(ConsensusError why);
 
-    /** The request {@code id} will never have an effect. */
+    /** Fails the request {@code id}, and guarantees that it will never take effect. */
     void refuse(long id, ConsensusError why);
 
-    /** The request {@code id} (a membership change, a transfer) may yet have an effect. */
+    /**
+     * Fails the membership change or leadership transfer {@code id}, although it may still take
+     * effect.
+     */
     void giveUp(long id, ConsensusError why);
 
-    /** The request {@code id} (a membership change, a transfer) is done. */
+    /** Reports that the membership change or leadership transfer {@code id} has succeeded. */
     void complete(long id);
 
-    /** The read {@code id} may be answered as soon as {@code position} is applied. */
+    /**
+     * Sets the read index of the read {@code id}: the read may be served once {@code position} is
+     * applied.
+     */
     void releaseRead(long id, long position);
 
     /**
-     * As {@link #releaseRead}, but the answer counts only as long as a lease lasts: it began when
-     * this core was given a tick, and ends {@code nanos} later by this node's monotonic clock, or
-     * with {@link #endLeases}. The caller checks it after the read.
+     * Like {@link #releaseRead}, but the read is valid only while the leader's lease lasts. The
+     * lease started when the core received the given tick. It expires {@code nanos} later by this
+     * node's monotonic clock, or at {@link #endLeases}. The reader checks the lease after reading.
      *
-     * @param tick the number of that tick; the first one after {@link ProtocolCore#start} is 1. A
-     *     lease that began more than a thousand ticks ago is over
+     * @param tick the number of the tick; the first tick after {@link ProtocolCore#start} is 1. A
+     *     lease that started more than a thousand ticks ago counts as expired
      */
     void releaseLeasedRead(long id, long position, long tick, long nanos);
 
     /**
-     * Ends all leases, also those under which reads were released before. Takes place before any
-     * message of the same batch leaves.
+     * Revokes all leases, including those of reads that were already released. Takes effect before
+     * any message of the same batch is sent.
      */
     void endLeases();
 
     /**
-     * Reads old records. {@link Input.Loaded} delivers them.
+     * Reads old records from the log, asynchronously. {@link Input.Loaded} delivers them.
      *
-     * @param fromLsn not below the released records
-     * @param toLsn inclusive
-     * @param bytesMax the most bytes to read, but at least one record
+     * @param fromLsn the first record, which must not have been released
+     * @param toLsn the last record, inclusive
+     * @param bytesMax the size limit of the result; at least one record is always read
      */
     void load(long fromLsn, long toLsn, long bytesMax);
 
     /**
-     * The core will never need records below {@code lsn} again. It has appended the small state
-     * that lay there once more: these records become durable before the old ones go.
+     * Allows the log to delete the records below {@code lsn}. Before this call, the core appends
+     * again any state that it still needs from those records. The host deletes nothing until these
+     * appends are durable.
      */
     void release(long lsn);
 
     /**
-     * Takes a snapshot of the state machine, unless one is being taken. It begins once no peer is
-     * fetching the present one. {@link Input.SnapshotTaken} reports when it is durable.
+     * Requests a snapshot of the state machine, unless one is in progress. The host delays it while
+     * a peer is fetching the current snapshot. {@link Input.SnapshotTaken} reports when it is
+     * durable.
      */
     void takeSnapshot();
 
     /**
-     * Sends this node's current snapshot, announced by {@code message}. {@link Input.SnapshotSent}
-     * reports the end. Has no effect while a snapshot is being sent to that node.
+     * Offers this node's current snapshot to a peer, together with {@code message}. {@link
+     * Input.SnapshotSent} reports how the transfer ended. Does nothing while another transfer to
+     * that peer is in progress.
      */
     void sendSnapshot(NodeId to, M message);
 
-    /** Fetches the snapshot that this very step's {@link Input.SnapshotOffered} offers. */
+    /**
+     * Starts to fetch an offered snapshot. Allowed only while handling {@link
+     * Input.SnapshotOffered}.
+     */
     void acceptSnapshot();
 
-    /** Other members are in force: updates their addresses in the transport. */
+    /** Reports a new membership, so that the host updates the peer addresses in the transport. */
     void membership(Membership membership);
 
     /**
-     * An event for listeners. The host itself tells the start, the end, and every other leader,
-     * role and epoch that {@link ProtocolCore#status} shows; a core that tells such a change in its
-     * own words replaces the host's.
+     * Publishes an event to listeners. The host itself publishes the replica's start and stop, and
+     * each change of leader, role or epoch that it sees in {@link ProtocolCore#status}. If the core
+     * publishes such a change, the core's event replaces the host's.
      */
     void event(EngineEvent.Kind kind, long position, String detail);
 }

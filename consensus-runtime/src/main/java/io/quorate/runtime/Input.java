@@ -17,7 +17,7 @@ public sealed interface Input<M> {
     /** Calls the handler's method for this kind of input. */
     void dispatch(Handler<M> handler, Effects<M> effects);
 
-    /** One unit of time has passed. All durations in a core are counted in these. */
+    /** One unit of time has passed. A core measures all durations in ticks. */
     record Tick<M>() implements Input<M> {
         @Override
         public void dispatch(Handler<M> handler, Effects<M> effects) {
@@ -25,7 +25,9 @@ public sealed interface Input<M> {
         }
     }
 
-    /** A message arrived. It may be old, repeated, out of order; it is not forged. */
+    /**
+     * A message has arrived. It may be stale, duplicated or out of order, but it is never forged.
+     */
     record Received<M>(NodeId from, M message) implements Input<M> {
         @Override
         public void dispatch(Handler<M> handler, Effects<M> effects) {
@@ -34,10 +36,10 @@ public sealed interface Input<M> {
     }
 
     /**
-     * A client proposes {@code command}. Answered by {@link Effects#assign} or {@link
-     * Effects#refuse}, now or later.
+     * A client proposes {@code command}. The core responds with {@link Effects#assign} or {@link
+     * Effects#refuse}, in this step or a later one.
      *
-     * @param id never used before in this life of the node
+     * @param id unique among all requests since the replica started
      */
     record Proposed<M>(long id, Bytes command) implements Input<M> {
         @Override
@@ -47,10 +49,10 @@ public sealed interface Input<M> {
     }
 
     /**
-     * A client wants to read. Answered by {@link Effects#releaseRead} or {@link Effects#refuse},
-     * now or later.
+     * A client requests a read. The core responds with {@link Effects#releaseRead} or {@link
+     * Effects#refuse}, in this step or a later one.
      *
-     * @param id never used before in this life of the node, for a proposal or a read
+     * @param id unique among all requests since the replica started
      */
     record ReadRequested<M>(long id, ReadMode mode) implements Input<M> {
         @Override
@@ -76,7 +78,8 @@ public sealed interface Input<M> {
     }
 
     /**
-     * The records that {@link Effects#load} requested: consecutive, perhaps fewer, at least one.
+     * The result of {@link Effects#load}: consecutive records, at least one, but possibly fewer
+     * than requested.
      */
     record Loaded<M>(long firstLsn, List<Bytes> records) implements Input<M> {
         public Loaded {
@@ -89,7 +92,10 @@ public sealed interface Input<M> {
         }
     }
 
-    /** A snapshot of this node's own state is durable. The history below it may go. */
+    /**
+     * A snapshot of this node's own state is durable, so the core may release the log up to its
+     * position.
+     */
     record SnapshotTaken<M>(SnapshotInfo snapshot) implements Input<M> {
         @Override
         public void dispatch(Handler<M> handler, Effects<M> effects) {
@@ -98,8 +104,9 @@ public sealed interface Input<M> {
     }
 
     /**
-     * A peer offers a snapshot, with the message that announces it. To fetch it the core calls
-     * {@link Effects#acceptSnapshot}; otherwise nothing happens.
+     * A peer offers a snapshot; {@code message} is what its core passed to {@link
+     * Effects#sendSnapshot}. The offer is declined unless the core calls {@link
+     * Effects#acceptSnapshot}.
      */
     record SnapshotOffered<M>(NodeId from, M message, SnapshotInfo snapshot) implements Input<M> {
         @Override
@@ -109,8 +116,8 @@ public sealed interface Input<M> {
     }
 
     /**
-     * A peer's snapshot has replaced state and snapshot of this node: everything up to its position
-     * is decided, applied and durable.
+     * A peer's snapshot has replaced this node's state and snapshot. Everything up to its position
+     * is now decided, applied and durable.
      */
     record SnapshotInstalled<M>(NodeId from, SnapshotInfo snapshot) implements Input<M> {
         @Override
@@ -119,7 +126,7 @@ public sealed interface Input<M> {
         }
     }
 
-    /** The transfer of a snapshot to {@code to} has ended: it is complete, or was abandoned. */
+    /** The transfer of a snapshot to {@code to} has completed or was aborted. */
     record SnapshotSent<M>(NodeId to, SnapshotInfo snapshot, boolean complete) implements Input<M> {
         @Override
         public void dispatch(Handler<M> handler, Effects<M> effects) {
@@ -128,8 +135,8 @@ public sealed interface Input<M> {
     }
 
     /**
-     * An operator requests other members. Answered by {@link Effects#complete} or {@link
-     * Effects#refuse}, now or later.
+     * An operator requests a membership change. The core responds with {@link Effects#complete} or
+     * {@link Effects#refuse}, in this step or a later one.
      */
     record MembershipRequested<M>(long id, MembershipChange change) implements Input<M> {
         @Override
@@ -139,8 +146,8 @@ public sealed interface Input<M> {
     }
 
     /**
-     * An operator requests a transfer of leadership to {@code target}. Answered by {@link
-     * Effects#complete} or {@link Effects#refuse}, now or later.
+     * An operator requests a transfer of leadership to {@code target}. The core responds with
+     * {@link Effects#complete} or {@link Effects#refuse}, in this step or a later one.
      */
     record TransferRequested<M>(long id, NodeId target) implements Input<M> {
         @Override

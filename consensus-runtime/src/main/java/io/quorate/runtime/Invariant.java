@@ -3,15 +3,15 @@ package io.quorate.runtime;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Checks that stay on in production. */
+/** Assertions that stay enabled in production. */
 public final class Invariant {
 
     private Invariant() {}
 
     /**
-     * Throws unless {@code holds}.
+     * Throws {@link InvariantViolation} if {@code holds} is false.
      *
-     * @param rule what must hold
+     * @param rule the message, which names the broken rule
      */
     public static void check(boolean holds, String rule) {
         if (!holds) {
@@ -20,9 +20,9 @@ public final class Invariant {
     }
 
     /**
-     * Throws unless {@code holds}. Allocates nothing while it holds.
+     * Throws if {@code holds} is false. Allocates nothing if the check passes.
      *
-     * @param template the rule, with one {@code %d}
+     * @param template the message, with one {@code %d}
      */
     public static void check(boolean holds, String template, long a) {
         if (!holds) {
@@ -31,9 +31,9 @@ public final class Invariant {
     }
 
     /**
-     * Throws unless {@code holds}. Allocates nothing while it holds.
+     * Throws if {@code holds} is false. Allocates nothing if the check passes.
      *
-     * @param template the rule, with two {@code %d}
+     * @param template the message, with two {@code %d}
      */
     public static void check(boolean holds, String template, long a, long b) {
         if (!holds) {
@@ -42,9 +42,9 @@ public final class Invariant {
     }
 
     /**
-     * Throws unless {@code holds}. Allocates nothing while it holds.
+     * Throws if {@code holds} is false. Allocates nothing if the check passes.
      *
-     * @param template the rule, with three {@code %d}
+     * @param template the message, with three {@code %d}
      */
     public static void check(boolean holds, String template, long a, long b, long c) {
         if (!holds) {
@@ -53,9 +53,9 @@ public final class Invariant {
     }
 
     /**
-     * Throws unless {@code holds}. Allocates nothing while it holds.
+     * Throws if {@code holds} is false. Allocates nothing if the check passes.
      *
-     * @param template the rule, with four {@code %d}
+     * @param template the message, with four {@code %d}
      */
     public static void check(boolean holds, String template, long a, long b, long c, long d) {
         if (!holds) {
@@ -64,10 +64,10 @@ public final class Invariant {
     }
 
     /**
-     * Throws unless {@code holds}. Allocates an array for the values at each call, so use it only
-     * outside hot paths; the checks with only numbers are for these.
+     * Throws if {@code holds} is false. Each call allocates a varargs array, so hot paths use the
+     * overloads with {@code long} parameters instead.
      *
-     * @param template the rule, in the notation of {@link String#format}
+     * @param template the message, as a pattern of {@link String#format}
      */
     public static void check(boolean holds, String template, @Nullable Object... values) {
         if (!holds) {
@@ -79,7 +79,7 @@ public final class Invariant {
         return new InvariantViolation(String.format(Locale.ROOT, template, values));
     }
 
-    /** The exception for a place that no correct program reaches. */
+    /** Creates the exception to throw from code that a correct program never reaches. */
     public static InvariantViolation violation(String rule) {
         return new InvariantViolation(rule);
     }

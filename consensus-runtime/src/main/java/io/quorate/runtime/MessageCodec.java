@@ -3,7 +3,7 @@ package io.quorate.runtime;
 import io.quorate.api.Bytes;
 
 /**
- * Turns a core's messages into bytes and back.
+ * Encodes and decodes the messages of a core.
  *
  * @param <M> the messages
  */
@@ -12,10 +12,10 @@ public interface MessageCodec<M> {
     Bytes encode(M message);
 
     /**
-     * Reads a message.
+     * Decodes a message.
      *
-     * @throws IllegalArgumentException if the bytes are no message. No other exception is thrown,
-     *     and memory use is at most a small multiple of the number of bytes
+     * @throws IllegalArgumentException if the bytes are not a valid message. No other exception is
+     *     thrown, and memory use is at most a small multiple of the input size
      */
     M decode(Bytes bytes);
 }

@@ -8,13 +8,13 @@ import io.quorate.api.SnapshotInfo;
 import java.util.List;
 
 /**
- * A core without snapshots for its peers, without changes of members and transfers of leadership.
- * Its engine names none of the {@link io.quorate.api.Capability capabilities} for them.
+ * A core that supports neither snapshot transfer, nor membership changes, nor leadership transfer.
+ * Its engine must not declare the corresponding {@link io.quorate.api.Capability capabilities}.
  *
- * <p>The host may take snapshots of the state machine all the same. They change nothing here: the
- * core keeps its whole log, and a restart replays it.
+ * <p>The host may still take snapshots of the state machine. The core ignores them: it keeps its
+ * entire log, and replays it at a restart.
  *
- * @param <M> its messages
+ * @param <M> the core's messages
  */
 public interface PlainCore<M> extends ProtocolCore<M> {
 

@@ -4,31 +4,35 @@ import io.quorate.api.Bytes;
 import io.quorate.api.SnapshotInfo;
 
 /**
- * A protocol, as a deterministic object.
+ * A consensus protocol as a deterministic object, without threads, clocks or I/O.
  *
- * <p>Life: {@link #restore} if there is a snapshot, {@link #replay} for each remaining record,
- * {@link #start}, then {@link #step} for ever. One thread at a time.
+ * <p>The host calls {@link #restore} if there is a snapshot, {@link #replay} for each remaining
+ * record, {@link #start}, and then {@link #step} for each input. Only one thread calls the core at
+ * a time.
  *
- * <p>Invariant: the same calls in the same order give the same effects, in every JVM.
+ * <p>Invariant: the same calls in the same order produce the same effects, in every JVM.
  *
- * <p>Invariant: a core counts itself among the holders of a record only after {@link Input.Durable}
- * has reported the record as durable.
+ * <p>Invariant: a core counts its own copy of a record toward a quorum only after {@link
+ * Input.Durable} has reported the record.
  *
- * @param <M> its messages
+ * @param <M> the core's messages
  */
 public interface ProtocolCore<M> extends Input.Handler<M> {
 
-    /** The current snapshot of this node: everything up to its position is decided. */
+    /**
+     * Initializes the core from this node's current snapshot. Everything up to the snapshot's
+     * position is decided.
+     */
     void restore(SnapshotInfo snapshot);
 
-    /** A record that was appended in an earlier life, and is durable; in the order of the LSNs. */
+    /** Replays a durable record that was appended before the restart. Called in LSN order. */
     void replay(long lsn, Bytes record);
 
     /**
-     * The end of the replay.
+     * Starts the protocol after the replay.
      *
-     * @param applied the newest position in the state machine: no position up to it may be decided
-     *     again. At least the position of the snapshot
+     * @param applied the highest position in the state machine, at least the snapshot's position.
+     *     The core must not report this position or an earlier one as decided again
      */
     void start(long applied, Effects<M> effects);
 
@@ -40,39 +44,42 @@ public interface ProtocolCore<M> extends Input.Handler<M> {
     }
 
     /**
-     * The steps of a batch are over, and their effects are about to take place. Here a core sends
-     * the messages that it has gathered over these steps. A batch can be as small as one step.
+     * Called after the last step of a batch, before the host executes the effects. A core sends
+     * here the messages that it has coalesced over the steps. A batch may consist of a single step.
      */
     default void batchEnded(Effects<M> effects) {}
 
     /**
-     * How many upcoming ticks the host may delay, as long as there is no other input. It gives
-     * them, one by one, before the next input, and at the latest with the tick that follows them.
+     * How many upcoming ticks the host may postpone while there is no other input, so that an idle
+     * node can sleep. The host delivers postponed ticks one by one before the next input, at the
+     * latest together with the first tick that may not be postponed.
      *
-     * <p>The number must be small: a node that was held up gets all of them at once, and must not
-     * conclude from that that its peers were silent.
+     * <p>Keep the number small. A node that was paused receives all these ticks at once, and they
+     * must not make it suspect its peers.
      */
     default long quietTicks() {
         return 0;
     }
 
     /**
-     * Checks everything that must always hold. Called after every step, before any effect of the
-     * step takes place, so it must be cheap.
+     * Checks the core's invariants. Called after every step, before any effect of the step is
+     * executed, so it must be cheap.
      *
-     * @throws InvariantViolation if a rule is broken: the group then stops, and nothing is sent
+     * @throws InvariantViolation if a rule is broken; the replica then stops without sending
+     *     anything
      */
     void checkInvariants();
 
     /**
-     * The core's own part of a snapshot at {@code position}: the epoch and the members in force
-     * there.
+     * The core's metadata for a snapshot at {@code position}: the epoch and the membership in
+     * effect at that position.
      *
-     * @param position at least the position of the current snapshot, at most the newest decided one
+     * @param position at least the position of the current snapshot, at most the highest decided
+     *     position
      */
     Bytes snapshotHeader(long position);
 
-    /** The present status of the core. */
+    /** The current status of the core. */
     CoreStatus status();
 
     /** See {@link io.quorate.api.ConsensusEngine#quorum}. */

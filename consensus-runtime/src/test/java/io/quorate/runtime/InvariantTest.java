@@ -15,7 +15,7 @@ class InvariantTest {
     }
 
     @Test
-    void aBrokenRuleIsToldWithItsValues() {
+    void aBrokenRuleIsReportedWithItsValues() {
         assertThatThrownBy(() -> Invariant.check(false, "plain"))
                 .isInstanceOf(InvariantViolation.class)
                 .hasMessage("plain");

@@ -3,13 +3,13 @@ package io.quorate.runtime.core;
 import java.time.Duration;
 
 /**
- * How often a leader sends heartbeats. They are most of what an idle cluster costs, so a leader
- * that has had no work for twenty election timeouts skips every other one.
+ * Chooses a leader's heartbeat interval. Heartbeats are most of an idle cluster's work, so a leader
+ * that has been idle for twenty election timeouts doubles the interval.
  *
  * <p>Invariant: an election timeout covers at least two and a half intervals, so one lost heartbeat
- * starts no election. With fewer than five heartbeats in a timeout, none is skipped. Nor is one
- * skipped if they are more than 250 ms apart: they cost little then, and health checks count on
- * each.
+ * starts no election. The interval is therefore never doubled if a timeout covers fewer than five
+ * heartbeats. Nor is it doubled if it exceeds 250 ms: such heartbeats cost little, and health
+ * checks rely on each of them.
  */
 public final class HeartbeatPace {
 
@@ -28,14 +28,16 @@ public final class HeartbeatPace {
      * @param electionTicks the shortest election timeout
      */
     public HeartbeatPace(Duration tick, int heartbeatTicks, int electionTicks) {
-        boolean hasRoom = electionTicks >= (long) HEARTBEATS_PER_TIMEOUT_MIN * heartbeatTicks;
+        boolean hasMargin = electionTicks >= (long) HEARTBEATS_PER_TIMEOUT_MIN * heartbeatTicks;
         boolean isFrequent = tick.multipliedBy(heartbeatTicks).compareTo(HEARTBEAT_MAX) <= 0;
         this.heartbeatTicks = heartbeatTicks;
-        this.idleHeartbeatTicks = hasRoom && isFrequent ? 2 * heartbeatTicks : heartbeatTicks;
+        this.idleHeartbeatTicks = hasMargin && isFrequent ? 2 * heartbeatTicks : heartbeatTicks;
         this.idleAfterTicks = (long) IDLE_AFTER_TIMEOUTS * electionTicks;
     }
 
-    /** The leader has work now, or begins to lead. */
+    /**
+     * Restores the normal interval. Call it when the node becomes leader, and whenever it has work.
+     */
     public void busy(long nowTick) {
         busyTick = nowTick;
     }
@@ -46,9 +48,9 @@ public final class HeartbeatPace {
     }
 
     /**
-     * The longest silence that an idle leader explains, with one interval of delay in the network.
-     * During such a silence, a stale read whose bound has passed is confirmed by a quorum instead
-     * of being refused.
+     * The longest gap between two messages that a follower must expect from an idle leader,
+     * including one interval of network delay. If a stale read exceeds its staleness bound within
+     * this gap, a quorum confirms the read instead of the node refusing it.
      */
     public static long idleSilenceTicks(int heartbeatTicks) {
         return 3L * heartbeatTicks;

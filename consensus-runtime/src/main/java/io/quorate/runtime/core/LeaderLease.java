@@ -5,15 +5,15 @@ import static io.quorate.runtime.Invariant.check;
 import java.util.function.LongPredicate;
 
 /**
- * The lease of one leader. While it lasts, the leader answers reads without asking other nodes,
- * because enough voters have promised to help no rival for an {@link LeasePromise election
- * timeout}. A lease counts from the last tick before the leader sent the messages that these voters
- * answered, never from the arrival of the answers.
+ * The read lease of one leader. While it lasts, the leader serves reads without contacting other
+ * nodes, because a quorum of voters has {@link LeasePromise promised} not to support another leader
+ * for an election timeout. The lease starts at the last tick before the leader sent the messages
+ * that these voters acknowledged, never at the arrival of the acknowledgements.
  *
- * <p>The leader numbers its messages. For each of the last ticks this class keeps the number of the
- * first message that left after it.
+ * <p>The leader gives each message a sequence number. For each recent tick, this class stores the
+ * sequence number of the first message sent after that tick.
  *
- * <p>Invariant: after {@link #end} this leader never has a lease again.
+ * <p>Invariant: after {@link #end}, this leader never has a lease again.
  */
 public final class LeaderLease {
 
@@ -23,59 +23,62 @@ public final class LeaderLease {
     private boolean ended;
 
     /**
-     * @param electionTicks how long the promise of a voter lasts
+     * @param electionTicks how long a voter's promise lasts
      */
     public LeaderLease(int electionTicks) {
         this.firstSequences = new long[electionTicks];
     }
 
     /**
-     * Starts to count, or starts again because other voters have to promise: earlier promises do
-     * not count.
+     * Starts tracking promises, and discards all earlier ones. Call it again when the set of voters
+     * changes.
      *
-     * @param nextSequence the number of the first message that leaves from now on
+     * @param nextSequence the sequence number of the next message to be sent
      */
     public void begin(long tick, long nextSequence) {
         check(tick >= newestTick, "a lease begins at tick %d, after tick %d", tick, newestTick);
         beganTick = tick;
-        note(tick, nextSequence);
+        recordTick(tick, nextSequence);
     }
 
     /**
-     * A tick has passed. None may be left out: an old number in its place would make a lease too
-     * long.
+     * Records a tick. Call it for every tick: a skipped tick would leave a stale sequence number in
+     * the ring buffer, which would extend the lease too far.
      *
-     * @param nextSequence the number of the first message that leaves from now on
+     * @param nextSequence the sequence number of the next message to be sent
      */
     public void onTick(long tick, long nextSequence) {
         check(tick == newestTick + 1, "tick %d of a lease follows tick %d", tick, newestTick);
-        note(tick, nextSequence);
+        recordTick(tick, nextSequence);
     }
 
-    private void note(long tick, long nextSequence) {
-        firstSequences[place(tick)] = nextSequence;
+    private void recordTick(long tick, long nextSequence) {
+        firstSequences[ringIndex(tick)] = nextSequence;
         newestTick = tick;
     }
 
-    private int place(long tick) {
+    private int ringIndex(long tick) {
         return (int) (tick % firstSequences.length);
     }
 
-    /** Ends the lease for good. Called before the leader frees any voter from its promise. */
+    /**
+     * Revokes the lease permanently. Call it before the leader releases any voter from its promise.
+     */
     public void end() {
         ended = true;
     }
 
     /**
-     * The tick from which the lease counts, at most as old as a promise; -1 if there is no lease.
+     * The tick at which the lease starts, at most one election timeout ago; -1 if there is no
+     * lease.
      *
-     * @param promised whether enough voters have answered a message with this number or a later
-     *     one, and promised to help no rival
+     * @param promised tests whether a quorum of voters has acknowledged, with a promise, a message
+     *     with the given sequence number or a higher one
      */
     public long since(LongPredicate promised) {
         long oldest = Math.max(beganTick, newestTick - firstSequences.length + 1);
         for (long tick = newestTick; tick >= oldest && !ended; tick--) {
-            if (promised.test(firstSequences[place(tick)])) {
+            if (promised.test(firstSequences[ringIndex(tick)])) {
                 return tick;
             }
         }

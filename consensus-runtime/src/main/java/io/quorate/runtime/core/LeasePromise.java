@@ -3,12 +3,12 @@ package io.quorate.runtime.core;
 import java.time.Duration;
 
 /**
- * The promise that a voter makes when it accepts a leader's message: to help no other node to lead
- * for the shortest election timeout. Leaders with a {@link LeaderLease} rely on it.
+ * The promise that a voter makes when it accepts a leader's message: not to support another leader
+ * for the minimum election timeout. Leaders with a {@link LeaderLease} rely on it.
  *
- * <p>The voter keeps the promise in every role. A voter that restarts does not remember its
- * promise, so it makes the promise again. Only the leader itself can free voters from it, by naming
- * a successor.
+ * <p>The promise binds the voter in every role. It is not stored, so a voter that restarts assumes
+ * that it has just made one. Only the leader can release voters from the promise, by transferring
+ * leadership.
  */
 public final class LeasePromise {
 
@@ -19,9 +19,9 @@ public final class LeasePromise {
 
     /**
      * @param tick the time between two ticks
-     * @param electionTicks the shortest election timeout
-     * @param leasePercent how much of the promised time a leader relies on, see {@link
-     *     LeaseSettings#percent}; 0 if leases are off, and nothing is promised
+     * @param electionTicks the minimum election timeout
+     * @param leasePercent the share of the promised time that a leader relies on, see {@link
+     *     LeaseSettings#percent}; 0 if leases are off, in which case nothing is promised
      */
     public LeasePromise(Duration tick, int electionTicks, int leasePercent) {
         this.electionTicks = electionTicks;
@@ -40,12 +40,12 @@ public final class LeasePromise {
         return Duration.ofMillis(millis).toNanos() / 100 * leasePercent;
     }
 
-    /** Whether a voter that promised this much time counts for a lease of this node. */
+    /** Whether a voter that promised {@code promisedMillis} counts toward this node's lease. */
     public boolean isMetBy(long promisedMillis) {
         return millis > 0 && promisedMillis >= millis;
     }
 
-    /** The promise is made: the leader was heard of, or may have been before a restart. */
+    /** Makes the promise. Call it for each message from the leader, and after a restart. */
     public void make(long nowTick) {
         if (leasePercent > 0) {
             untilTick = nowTick + electionTicks;

@@ -3,7 +3,9 @@ package io.quorate.runtime.core;
 import io.quorate.api.Setting;
 import io.quorate.api.Settings;
 
-/** The settings of leases, which every engine that has leases offers under the same names. */
+/**
+ * The settings for read leases. Every engine that supports leases offers them under these names.
+ */
 public final class LeaseSettings {
 
     private static final String LEASE_READS = "lease_reads";
@@ -12,9 +14,10 @@ public final class LeaseSettings {
     private LeaseSettings() {}
 
     /**
-     * Turns leases on.
+     * The setting that enables leases.
      *
-     * @param condition the condition on the other nodes, as a clause
+     * @param condition a clause for the setting's description that states what the other nodes must
+     *     do
      */
     public static Setting leaseReads(String condition) {
         return Setting.bool(
@@ -23,7 +26,7 @@ public final class LeaseSettings {
                 "Whether a leader may answer reads under a lease; " + condition + ".");
     }
 
-    /** Bounds how wrong clocks may go. */
+    /** The setting for the maximum clock drift that leases tolerate. */
     public static Setting clockError() {
         return Setting.number(
                 CLOCK_ERROR, 5, 1, 50, "The largest clock drift that leases tolerate.");
@@ -35,8 +38,8 @@ public final class LeaseSettings {
     }
 
     /**
-     * How much of the promised time a leader relies on, in percent: the clock of a voter may go too
-     * fast, and that of the leader too slow. 0 if leases are off.
+     * The share of the promised time that a leader relies on, in percent; 0 if leases are off. It
+     * allows for a voter's clock running fast while the leader's clock runs slow.
      */
     public static int percent(Settings settings) {
         long error = settings.number(CLOCK_ERROR);

@@ -2,20 +2,24 @@ package io.quorate.runtime.core;
 
 import java.util.function.LongUnaryOperator;
 
-/** The part of the log that stays behind a snapshot, for nodes that are a little behind. */
+/**
+ * Decides how many log entries are retained after a snapshot covers them, so that a slightly
+ * lagging peer can catch up without a snapshot transfer.
+ */
 public final class LogTail {
 
-    /** The most bytes that stay. */
+    /** The maximum total size of the retained entries. */
     public static final long BYTES_MAX = 32 << 20;
 
     private LogTail() {}
 
     /**
-     * The newest position that can be dropped.
+     * The highest position whose entry can be dropped.
      *
      * @param snapshot the position of the snapshot
-     * @param least the smallest result: the log begins behind it, or no more positions are kept
-     * @param bytes the size of the log's entry at a position above {@code least}
+     * @param least the lower bound of the result: entries up to this position are already gone, or
+     *     exceed the number of entries to retain
+     * @param bytes returns the size of the entry at a position above {@code least}
      */
     public static long lastDropped(long snapshot, long least, LongUnaryOperator bytes) {
         long last = Math.max(snapshot, least);

@@ -1,23 +1,26 @@
 package io.quorate.runtime.core;
 
-/** How soon a node tries to lead, from 0 (never) to {@link #MAX} (as soon as it may). */
+/**
+ * A node's election priority, from 0 (never starts an election) to {@link #MAX} (starts one as
+ * early as the protocol allows).
+ */
 public final class Priority {
 
-    /** The largest priority, and the usual one. */
+    /** The highest priority, which is also the default. */
     public static final int MAX = 100;
 
     private Priority() {}
 
-    /** Whether a node of this priority ever tries to lead. */
+    /** Whether a node with this priority ever starts an election. */
     public static boolean mayLead(int priority) {
         return priority > 0;
     }
 
     /**
-     * The election timeout of a node: the drawn one for the largest priority, up to twice as long
-     * for lower ones.
+     * Scales a randomized election timeout by priority: unchanged for the highest priority, up to
+     * twice as long for lower ones.
      *
-     * @param drawnTicks the timeout that was drawn at random
+     * @param drawnTicks the randomized timeout
      */
     public static long electionTicks(long drawnTicks, int priority) {
         return drawnTicks * (2L * MAX - priority) / MAX;

@@ -3,9 +3,9 @@ package io.quorate.runtime.core;
 import io.quorate.api.SnapshotInfo;
 
 /**
- * The number of positions between two snapshots. A stream holds the whole state, so a large one
- * gets a longer interval: the configured one, and that again for each 256 MiB. It is limited,
- * because a core keeps a little memory for each position. A checkpoint counts as small.
+ * The number of positions between two snapshots. A streamed snapshot writes the entire state, so
+ * the interval grows by the configured value for each 256 MiB of state. The growth is capped,
+ * because a core keeps some memory for each position. A checkpoint does not extend the interval.
  */
 public final class SnapshotInterval {
 
@@ -15,17 +15,19 @@ public final class SnapshotInterval {
     private final long configured;
     private long factor = 1;
 
-    /** Begins with the configured number of positions. */
+    /** Starts with the configured number of positions as the interval. */
     public SnapshotInterval(long configured) {
         this.configured = configured;
     }
 
-    /** Adapts to the newest snapshot. */
+    /** Adapts the interval to the size of the newest snapshot. */
     public void follow(SnapshotInfo snapshot) {
         factor = Math.min(FACTOR_MAX, 1 + snapshot.size() / STEP_BYTES);
     }
 
-    /** Whether the next snapshot is due after so many positions. */
+    /**
+     * Whether a snapshot is due when {@code positions} positions have passed since the last one.
+     */
     public boolean isOver(long positions) {
         return positions / factor >= configured;
     }

@@ -9,18 +9,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Whether the voters that a change of members leaves can decide, though some of them are down. */
+/** Checks that a membership change leaves enough reachable voters to form a quorum. */
 public final class VotesLeft {
 
     private VotesLeft() {}
 
     /**
-     * Why a change must not be made, if it must not: it removes voters, is not forced, and leaves
-     * too few voters that answer. New voters count as answering, since the leader waits for them.
+     * The error for a change that would stop the cluster: it removes voters, is not forced, and
+     * leaves no quorum of responsive voters. Empty if the change is safe. New voters count as
+     * responsive, because the leader waits for them to catch up.
      *
-     * @param now the members before the change
-     * @param answers whether a present voter has answered the leader lately
-     * @param canDecide whether the voters after the change can decide if only these answer
+     * @param now the membership before the change
+     * @param answers tests whether a current voter has recently responded to the leader
+     * @param canDecide tests whether the given responsive nodes form a quorum of the new voters
      */
     public static Optional<ConsensusError> refusal(
             Membership now,
@@ -31,9 +32,9 @@ public final class VotesLeft {
         if (change.forced() || left.containsAll(now.voters())) {
             return Optional.empty();
         }
-        List<NodeId> silent = new ArrayList<>(left);
-        silent.removeIf(voter -> !now.voters().contains(voter) || answers.test(voter));
-        if (silent.isEmpty() || canDecide.test(voter -> !silent.contains(voter))) {
+        List<NodeId> unresponsive = new ArrayList<>(left);
+        unresponsive.removeIf(voter -> !now.voters().contains(voter) || answers.test(voter));
+        if (unresponsive.isEmpty() || canDecide.test(voter -> !unresponsive.contains(voter))) {
             return Optional.empty();
         }
         return Optional.of(
@@ -41,7 +42,7 @@ public final class VotesLeft {
                         "the cluster would stop: of the voters that are left, "
                                 + left
                                 + ", too many do not answer: "
-                                + silent
+                                + unresponsive
                                 + "; start these again first, or remove them instead"));
     }
 }

@@ -1,7 +1,7 @@
 /**
- * The common parts of protocol cores with one leader: heartbeats, leases and priorities, as plain
- * arithmetic on ticks. The package has no clock, thread, input or output. Each protocol decides
- * itself which voters form a quorum.
+ * Building blocks for cores of leader-based protocols: heartbeats, leases and priorities, as plain
+ * arithmetic on ticks. The package uses no clock, thread or I/O. Each protocol defines its own
+ * quorums.
  */
 @NullMarked
 package io.quorate.runtime.core;

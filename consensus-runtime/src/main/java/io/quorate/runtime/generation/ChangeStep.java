@@ -1,15 +1,15 @@
 package io.quorate.runtime.generation;
 
-/** How far a change of engines has come on one node. */
+/** The progress of an engine change on one node. */
 public enum ChangeStep {
-    /** No change is under way. */
+    /** No change is in progress. */
     NONE,
-    /** The node asks the members whether they can run the next engine. */
+    /** The node is checking that all members can run the next engine. */
     ASKING,
-    /** The old engine takes no more commands, and the next one has not started. */
+    /** The old engine accepts no more commands, and the next engine has not started yet. */
     SEALED,
-    /** The node has missed a change, and fetches the state from a peer. */
+    /** The node has missed a change, and is fetching the state from a peer. */
     FETCHING,
-    /** The new engine serves; the old log stays until the new engine has a snapshot. */
+    /** The new engine is serving; the old log is kept until the new engine has a snapshot. */
     COMPLETING
 }

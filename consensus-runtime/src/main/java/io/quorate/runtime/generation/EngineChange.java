@@ -6,14 +6,15 @@ import java.util.OptionalInt;
 import java.util.Set;
 
 /**
- * A request for another engine, or for the same one with other settings.
+ * A request to switch to another engine, or to the same engine with other settings.
  *
  * @param engine the name of the next engine's provider
- * @param settings settings that are to be the same on every node, such as quorums; each node takes
- *     all others from its own {@link Engines}
- * @param without members that are stopped or gone, and need not be asked. If one of them comes
- *     back, it joins by itself, provided that it has the engine
- * @param from the generation that is to end; in any other the change is refused. Empty for any
+ * @param settings the settings that must be equal on all nodes, such as quorums; each node takes
+ *     the remaining settings from its own {@link Engines}
+ * @param without members that are stopped or lost, so the change does not wait for them. If such a
+ *     member returns, it joins automatically, provided that it has the engine
+ * @param from the generation that the change is meant to end; the change is refused in any other
+ *     generation. Empty to accept any generation
  */
 public record EngineChange(
         String engine, Map<String, String> settings, Set<NodeId> without, OptionalInt from) {
@@ -23,22 +24,25 @@ public record EngineChange(
         without = Set.copyOf(without);
     }
 
-    /** A change to an engine with the settings that each node has for it. */
+    /** A change to {@code engine}, with each node's own settings for that engine. */
     public static EngineChange to(String engine) {
         return new EngineChange(engine, Map.of(), Set.of(), OptionalInt.empty());
     }
 
-    /** The same change with these settings on every node. */
+    /** A copy of this change that applies the given settings on every node. */
     public EngineChange with(Map<String, String> others) {
         return new EngineChange(engine, others, without, from);
     }
 
-    /** The same change although these members are gone. */
+    /** A copy of this change that does not wait for the given members. */
     public EngineChange without(Set<NodeId> gone) {
         return new EngineChange(engine, settings, gone, from);
     }
 
-    /** The same change, only from this generation: then it is safe to repeat. */
+    /**
+     * A copy of this change that is valid only in the given generation, which makes it safe to
+     * retry.
+     */
     public EngineChange from(int generation) {
         return new EngineChange(engine, settings, without, OptionalInt.of(generation));
     }

@@ -8,26 +8,31 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The settings with which this node runs an engine. */
+/** Resolves the settings with which this node runs an engine. */
 final class EngineSettings {
 
-    /** Differs between nodes by its nature. If all had 0, none would ever lead again. */
+    /**
+     * The election priority. It is set for each node and never shared: if all nodes had 0, none
+     * would ever lead again.
+     */
     static final String PRIORITY = "priority";
 
-    /** These have the same meaning for every engine that has them. */
+    /**
+     * Settings that mean the same in every engine that has them, so they survive an engine change.
+     */
     private static final Set<String> CARRIED_OVER =
             Set.of(PRIORITY, "lease_reads", "clock_error_percent_max");
 
     private EngineSettings() {}
 
     /**
-     * The settings of a later generation. The first of these counts: the value given with the
-     * change; the node's own for this engine; one that carries over from another engine; the
-     * default.
+     * The settings for an engine in a generation after the first. In order of precedence: the value
+     * given with the change; this node's own value for this engine; a value carried over from
+     * another engine; the default.
      *
-     * @param first the engine that the group began with
-     * @param ofFirst its settings in the first generation
-     * @throws io.quorate.api.ConsensusException if there is no such setting, or a value is wrong
+     * @param first the engine of the first generation
+     * @param ofFirst the settings of the first generation
+     * @throws io.quorate.api.ConsensusException if a setting is unknown or a value is invalid
      */
     static Settings of(
             EngineProvider engine,

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** The engines that a node has, and its own settings for each. */
+/** The engines available on a node, and the node's own settings for each. */
 public final class Engines {
 
     private final Map<String, EngineProvider> providers = new TreeMap<>();
@@ -19,7 +19,7 @@ public final class Engines {
     private final Supplier<Optional<String>> objection;
 
     /**
-     * @param settings the node's own settings for the engine of a name, without defaults
+     * @param settings returns the node's own settings for the named engine, without defaults
      */
     public Engines(
             Collection<? extends EngineProvider> providers,
@@ -42,9 +42,10 @@ public final class Engines {
     }
 
     /**
-     * The same engines on a node that may refuse a change.
+     * A copy with which this node can veto engine changes.
      *
-     * @param reason why it refuses at present, such as "has a full disk"; must not block
+     * @param reason returns the current reason for a veto, such as "has a full disk", or empty;
+     *     must not block
      */
     public Engines withObjection(Supplier<Optional<String>> reason) {
         return new Engines(providers.values(), settings, reason);
@@ -67,10 +68,10 @@ public final class Engines {
     }
 
     /**
-     * An engine that the group needs.
+     * The provider of an engine that the group's stored data require.
      *
-     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Invalid} if the node
-     *     lacks it
+     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Invalid} if this node
+     *     does not have the engine
      */
     public EngineProvider needed(String name) {
         return find(name)

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Passes the events of successive engines to the listeners of one replica. */
+/** Forwards the events of successive engines to the listeners of one replica. */
 final class EventRelay {
 
     private static final Logger LOG = LoggerFactory.getLogger(EventRelay.class);
@@ -20,20 +20,20 @@ final class EventRelay {
     }
 
     /**
-     * Passes on an event of an engine. The replica starts only once, and an engine that only helps
-     * other nodes is not heard.
+     * Forwards an engine's event. Drops the start events of later engines, because the replica
+     * starts only once, and all events of an old engine that only serves lagging peers.
      *
-     * @param serving null while the first engine starts
+     * @param serving the generation that serves requests; null while the first engine starts
      */
-    void pass(EngineEvent event, Stage from, @Nullable Stage serving) {
+    void publish(EngineEvent event, RunningGeneration from, @Nullable RunningGeneration serving) {
         int ahead =
                 serving == null ? 0 : from.generation().number() - serving.generation().number();
         if (ahead == 0 || (ahead > 0 && event.kind() != EngineEvent.Kind.STARTED)) {
-            pass(from.counted(event));
+            publish(from.translate(event));
         }
     }
 
-    void pass(EngineEvent event) {
+    void publish(EngineEvent event) {
         for (EngineListener listener : listeners) {
             try {
                 listener.onEvent(event);

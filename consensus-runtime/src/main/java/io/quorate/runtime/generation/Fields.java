@@ -15,17 +15,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Fields of commands, notes and messages as bytes. Numbers are big-endian. */
+/**
+ * Encodes and decodes the fields of seals, metadata records and messages. Numbers are big-endian.
+ */
 final class Fields {
 
     private static final int COUNT_MAX = 10_000;
 
-    /** Writes fields. */
+    /** Writes the fields of one value. */
     interface Writer {
         void writeTo(DataOutputStream out) throws IOException;
     }
 
-    /** Reads fields. */
+    /** Reads the fields of one value. */
     interface Reader<T> {
         T readFrom(DataInputStream in) throws IOException;
     }
@@ -43,9 +45,9 @@ final class Fields {
     }
 
     /**
-     * Reads all of {@code bytes}.
+     * Decodes a value that occupies all of {@code bytes}.
      *
-     * @throws IllegalArgumentException if they make no sense
+     * @throws IllegalArgumentException if the bytes are malformed, too few or too many
      */
     static <T> T read(Bytes bytes, Reader<T> reader) {
         DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes.toByteArray()));
@@ -56,7 +58,7 @@ final class Fields {
             }
             return read;
         } catch (IOException e) {
-            throw new IllegalArgumentException(bytes.size() + " bytes make no sense: " + e, e);
+            throw new IllegalArgumentException(bytes.size() + " bytes are malformed: " + e, e);
         }
     }
 

@@ -7,16 +7,18 @@ import java.util.TreeMap;
 /**
  * The part of a group's history that one engine serves.
  *
- * @param number from 0 up
+ * @param number the generation's number, starting at 0
  * @param engine the name of the engine's provider
- * @param settings its settings that are the same on every node; the others are each node's own
- * @param members the members that it began with
- * @param start its first decision comes after this position; 0 for the first generation
- * @param lastCommand a state that contains everything up to here contains all that was decided
- *     before this generation
- * @param versions the version of the membership that it began with, as the group counts them
- * @param epochs the newest epoch before it, as the group counts them
- * @param origin the engine of the first generation: nodes introduce themselves by its name,
+ * @param settings the engine's settings that are equal on all nodes; each node supplies the others
+ * @param members the initial membership of this generation
+ * @param start the position after which this generation's decisions begin; 0 for the first
+ *     generation
+ * @param lastCommand a state at this position or later contains all commands of earlier generations
+ * @param versions the offset that is added to the engine's membership versions, so that they keep
+ *     growing across generations
+ * @param epochs the offset that is added to the engine's epochs: the last epoch of the previous
+ *     generation
+ * @param origin the engine of the first generation. Transport handshakes always use this name,
  *     whichever engine serves the group
  */
 public record Generation(
@@ -38,7 +40,10 @@ public record Generation(
         return new Generation(0, engine, Map.of(), members, 0, 0, 0, 0, engine);
     }
 
-    /** Whether both began in the same way; only what a node itself knows may differ. */
+    /**
+     * Whether both values describe the same generation. Fields such as {@code lastCommand}, which
+     * depend on the local node, are ignored.
+     */
     boolean isSameAs(Generation other) {
         return number == other.number
                 && engine.equals(other.engine)

@@ -13,19 +13,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state machine as the engine of one generation sees it. It takes the {@link Seal}s out, and
- * gives the state nothing that was decided after the generation was closed.
+ * The state machine as the engine of one generation sees it. It interprets {@link Seal} commands
+ * itself, and keeps every command that is decided after {@link Seal.Close} away from the real state
+ * machine.
  *
- * <p>Invariant: while the generation is closed, the state stays before the position of the {@link
- * Seal.Close}, and no snapshot is taken. So a node that starts again, and one that was behind, see
- * the seals too.
+ * <p>Invariant: while the generation is closed, the state stays below the position of the {@link
+ * Seal.Close}, and no snapshot is taken. So a node that restarts or catches up also applies the
+ * seals.
  *
- * <p>Invariant: after {@link Seal.Open} it never touches the state again, which then belongs to the
- * next generation.
+ * <p>Invariant: after {@link Seal.Open}, this object never touches the state again, because the
+ * state belongs to the next generation.
  */
 final class GenerationMachine implements StateMachine {
 
-    /** Hears of seals, on the apply thread of the engine. */
+    /** Is notified of each seal that takes effect, on the engine's apply thread. */
     interface Listener {
         void closed(Closing closing);
 
@@ -35,9 +36,9 @@ final class GenerationMachine implements StateMachine {
     }
 
     /**
-     * A generation that is closed.
+     * The {@link Seal.Close} that has closed the generation.
      *
-     * @param position the position of the command that closed it
+     * @param position the position at which that seal was decided
      */
     record Closing(long position, Seal.Close order) {}
 
@@ -47,14 +48,14 @@ final class GenerationMachine implements StateMachine {
     private volatile @Nullable Closing closing;
     private volatile @Nullable Generation next;
 
-    /** The newest position that the engine has handed over. */
-    private long seen;
+    /** The highest position that the engine has applied, skipped or restored. */
+    private long lastPosition;
 
-    /** The newest position that the state was given a command for. */
+    /** The position of the last command in the real state machine, or an upper bound of it. */
     private long lastCommand;
 
     /**
-     * @param contained the position that the state is at
+     * @param contained the last applied position of {@code state}
      */
     GenerationMachine(
             StateMachine state, Generation generation, Listener listener, long contained) {
@@ -64,31 +65,35 @@ final class GenerationMachine implements StateMachine {
         this.lastCommand = contained;
     }
 
-    /** The state machine of a generation that has ended, and whose engine only helps others. */
+    /**
+     * Creates the state machine for an old engine that runs only to serve its log to lagging peers.
+     */
     static GenerationMachine ended(
             StateMachine state, Generation generation, Generation next, Listener listener) {
         GenerationMachine ended = new GenerationMachine(state, generation, listener, 0);
         ended.next = next;
-        ended.seen = next.start();
+        ended.lastPosition = next.start();
         return ended;
     }
 
-    /** Whether a state at this position contains all that was decided before the generation. */
-    static boolean isWhole(long position, Generation generation) {
+    /**
+     * Whether a state at {@code position} contains all commands decided before {@code generation}.
+     */
+    static boolean containsHistory(long position, Generation generation) {
         return position >= generation.lastCommand();
     }
 
-    /** Why no command counts at present, or nothing if commands count. */
+    /** The seal that has closed the generation; null if the generation is open. */
     @Nullable Closing closing() {
         return closing;
     }
 
-    /** Whether commands count. */
+    /** Whether decided commands are applied to the state. */
     boolean isOpen() {
         return closing == null && next == null;
     }
 
-    /** Whether the next generation has begun, and the state belongs to it. */
+    /** Whether {@link Seal.Open} was applied, so that the state belongs to the next generation. */
     boolean isOver() {
         return next != null;
     }
@@ -96,14 +101,14 @@ final class GenerationMachine implements StateMachine {
     @Override
     public long lastApplied() {
         if (next != null) {
-            return seen;
+            return lastPosition;
         }
         long contained = state.lastApplied();
         long known =
-                isWhole(contained, generation)
+                containsHistory(contained, generation)
                         ? Math.max(contained, generation.start())
                         : contained;
-        return Math.max(seen, known);
+        return Math.max(lastPosition, known);
     }
 
     @Override
@@ -112,7 +117,7 @@ final class GenerationMachine implements StateMachine {
                 isOpen() && !hasSeal(decisions)
                         ? applyToState(decisions)
                         : applyOneByOne(decisions);
-        seen = decisions.get(decisions.size() - 1).position();
+        lastPosition = decisions.get(decisions.size() - 1).position();
         return results;
     }
 
@@ -130,7 +135,7 @@ final class GenerationMachine implements StateMachine {
         for (Decision decision : decisions) {
             if (Seal.isSeal(decision.command())) {
                 advanceTo(decision.position() - 1);
-                results.add(take(Seal.decode(decision.command()), decision.position()));
+                results.add(applySeal(Seal.decode(decision.command()), decision.position()));
                 advanceTo(decision.position());
             } else if (isOpen()) {
                 results.addAll(applyToState(List.of(decision)));
@@ -141,7 +146,10 @@ final class GenerationMachine implements StateMachine {
         return results;
     }
 
-    /** The state reaches the same position at a seal, however the decisions were batched. */
+    /**
+     * Skips to {@code position}, so that the state's position at a seal does not depend on how the
+     * decisions were batched.
+     */
     private void advanceTo(long position) {
         if (isOpen() && state.lastApplied() < position) {
             state.skipTo(position);
@@ -154,40 +162,40 @@ final class GenerationMachine implements StateMachine {
     }
 
     private List<Decision> withEpochs(List<Decision> decisions) {
-        List<Decision> counted = new ArrayList<>(decisions.size());
+        List<Decision> translated = new ArrayList<>(decisions.size());
         for (Decision decision : decisions) {
-            counted.add(
+            translated.add(
                     new Decision(
                             decision.position(),
                             generation.epochs() + decision.epoch(),
                             decision.command()));
         }
-        return counted;
+        return translated;
     }
 
-    /** Only the first seal of each step counts. */
-    private Bytes take(Seal seal, long position) {
-        Closing present = closing;
+    /** Applies a seal and returns its result. A duplicate or outdated seal has no effect. */
+    private Bytes applySeal(Seal seal, long position) {
+        Closing closed = closing;
         if (next != null) {
             return Seal.VOID;
         }
-        if (seal instanceof Seal.Close order && present == null) {
-            Closing closed = new Closing(position, order);
-            closing = closed;
-            listener.closed(closed);
+        if (seal instanceof Seal.Close order && closed == null) {
+            Closing now = new Closing(position, order);
+            closing = now;
+            listener.closed(now);
             return Seal.CLOSED;
         }
         if (seal instanceof Seal.Open open
-                && present != null
-                && open.closedAt() == present.position()) {
-            Generation following = following(present, open, position);
+                && closed != null
+                && open.closedAt() == closed.position()) {
+            Generation following = following(closed, open, position);
             next = following;
-            listener.opened(present, following);
+            listener.opened(closed, following);
         } else if (seal instanceof Seal.Reopen reopen
-                && present != null
-                && reopen.closedAt() == present.position()) {
+                && closed != null
+                && reopen.closedAt() == closed.position()) {
             closing = null;
-            listener.reopened(present, reopen.reason());
+            listener.reopened(closed, reopen.reason());
         }
         return Seal.VOID;
     }
@@ -207,7 +215,7 @@ final class GenerationMachine implements StateMachine {
 
     @Override
     public void skipTo(long position) {
-        seen = Math.max(seen, position);
+        lastPosition = Math.max(lastPosition, position);
         if (isOpen()) {
             state.skipTo(position);
         }
@@ -225,15 +233,17 @@ final class GenerationMachine implements StateMachine {
         }
         state.restore(position, in);
         closing = null;
-        seen = position;
+        lastPosition = position;
         lastCommand = position;
     }
 
-    /** Nothing: the state belongs to the node. */
+    /** Does nothing: the node owns the real state machine, and closes it. */
     @Override
     public void close() {}
 
-    /** Older than any snapshot, so that an engine does not store it. */
+    /**
+     * A placeholder at position 0. It is older than any stored snapshot, so the engine discards it.
+     */
     private static final class NoSnapshot implements StateSnapshot {
         @Override
         public long position() {

@@ -11,45 +11,48 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Confirms a change of members only if it came before the end of its generation: then the next one
- * begins with these members. The state machine may learn of that end later than the engine knows
- * the members.
+ * Performs a membership change, and confirms it only if it was decided before the generation was
+ * closed. Only then does the next generation start with the new members. The engine may report the
+ * new members before the state machine has applied an earlier {@link Seal.Close}, so this class
+ * waits for the state machine to catch up.
  */
 final class MembershipConfirmation {
 
-    private static final long LOOK_NANOS = 2_000_000L;
+    private static final long POLL_NANOS = 2_000_000L;
 
-    private final Stage stage;
+    private final RunningGeneration running;
     private final Lanes lanes;
 
-    /** The state contains all that was decided before the change when it is here. */
+    /**
+     * The position that must be applied to be sure that no seal precedes the change; 0 until known.
+     */
     private long needed;
 
-    MembershipConfirmation(Stage stage, Lanes lanes) {
-        this.stage = stage;
+    MembershipConfirmation(RunningGeneration running, Lanes lanes) {
+        this.running = running;
         this.lanes = lanes;
     }
 
     CompletionStage<Membership> of(MembershipChange change) {
-        long expected = change.expectedVersion() - stage.generation().versions();
+        long expected = change.expectedVersion() - running.generation().versions();
         if (expected < 0) {
-            long actual = stage.status().membership().version();
+            long actual = running.status().membership().version();
             return CompletableFuture.failedStage(
                     new ConsensusError.StaleMembership(change.expectedVersion(), actual)
                             .asException());
         }
-        if (!stage.machine().isOpen()) {
+        if (!running.machine().isOpen()) {
             return CompletableFuture.failedStage(
-                    new ConsensusError.Overloaded("changes of engine and members under way", 1)
+                    new ConsensusError.Overloaded("changes of engine and members in progress", 1)
                             .asException());
         }
         CompletableFuture<Membership> outcome = new CompletableFuture<>();
-        stage.engine()
+        running.engine()
                 .changeMembership(new MembershipChange(expected, change.members(), change.forced()))
                 .whenComplete(
                         (members, failure) -> {
                             if (failure != null) {
-                                outcome.completeExceptionally(counted(failure));
+                                outcome.completeExceptionally(translate(failure));
                             } else {
                                 lanes.loop(() -> confirm(members, outcome));
                             }
@@ -57,12 +60,12 @@ final class MembershipConfirmation {
         return outcome;
     }
 
-    /** The engine counts versions from its own beginning, and the caller does not. */
-    private Throwable counted(Throwable failure) {
+    /** Converts the membership versions in an error from the engine's numbering to the group's. */
+    private Throwable translate(Throwable failure) {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
         if (cause instanceof ConsensusException known
                 && known.error() instanceof ConsensusError.StaleMembership stale) {
-            long versions = stage.generation().versions();
+            long versions = running.generation().versions();
             return new ConsensusError.StaleMembership(
                             versions + stale.expectedVersion(), versions + stale.actualVersion())
                     .asException();
@@ -71,7 +74,7 @@ final class MembershipConfirmation {
     }
 
     private void confirm(Membership members, CompletableFuture<Membership> outcome) {
-        EngineStatus status = stage.engine().status();
+        EngineStatus status = running.engine().status();
         boolean isKnown = status.membership().version() >= members.version();
         if (needed == 0 && isKnown) {
             needed = newestDecided(status);
@@ -79,22 +82,22 @@ final class MembershipConfirmation {
         boolean isCovered =
                 status.applied() >= needed
                         || (!status.leading() && status.applied() >= status.decided());
-        if (!stage.machine().isOpen()) {
+        if (!running.machine().isOpen()) {
             outcome.completeExceptionally(
                     new ConsensusError.LeadershipLost(
-                                    "the engine is changed at the same time; look at the members"
+                                    "the engine is changed at the same time; check the members"
                                             + " when that is done")
                             .asException());
         } else if ((isKnown && isCovered) || status.health() != EngineStatus.Health.RUNNING) {
-            outcome.complete(stage.counted(members));
+            outcome.complete(running.translate(members));
         } else {
-            lanes.loopAfter(LOOK_NANOS, () -> confirm(members, outcome));
+            lanes.loopAfter(POLL_NANOS, () -> confirm(members, outcome));
         }
     }
 
     /**
-     * The newest position that a member knows. A leader that decides positions in any order may
-     * complete a change before it knows all that others have decided before it.
+     * The highest position that this node knows to be decided or stored on a peer. A leader that
+     * decides positions out of order may complete the change before it knows all earlier decisions.
      */
     private static long newestDecided(EngineStatus status) {
         return status.peers().stream()

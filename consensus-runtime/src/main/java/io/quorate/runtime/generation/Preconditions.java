@@ -12,29 +12,29 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Checks whether this node can change to another engine. Changes nothing. */
+/** Checks, without side effects, whether this node can change to another engine. */
 final class Preconditions {
 
-    private final Site site;
+    private final GenerationFactory factory;
     private final Succession succession;
 
-    Preconditions(Site site, Succession succession) {
-        this.site = site;
+    Preconditions(GenerationFactory factory, Succession succession) {
+        this.factory = factory;
         this.succession = succession;
     }
 
-    Control.Answer answer(Control.Question question) {
-        Optional<String> lasting = lastingProblem(question);
-        return new Control.Answer(
-                question.id(),
-                lasting.or(() -> temporaryProblem(question)).orElse(""),
-                lasting.isEmpty());
+    ControlMessage.PrecheckResponse respond(ControlMessage.PrecheckRequest request) {
+        Optional<String> permanent = permanentProblem(request);
+        return new ControlMessage.PrecheckResponse(
+                request.id(),
+                permanent.or(() -> temporaryProblem(request)).orElse(""),
+                permanent.isEmpty());
     }
 
-    private Optional<String> temporaryProblem(Control.Question question) {
-        Generation present = succession.chain().present();
-        if (question.generation() != present.number()) {
-            return Optional.of("is in " + present + ", not in generation " + question.generation());
+    private Optional<String> temporaryProblem(ControlMessage.PrecheckRequest request) {
+        Generation current = succession.chain().current();
+        if (request.generation() != current.number()) {
+            return Optional.of("is in " + current + ", not in generation " + request.generation());
         }
         if (!succession.isSettled()) {
             return Optional.of("has not completed the previous change, which takes a snapshot");
@@ -42,34 +42,36 @@ final class Preconditions {
         return Optional.empty();
     }
 
-    /** A problem that waiting does not solve. */
-    Optional<String> lastingProblem(Control.Question question) {
-        if (!site.places().storage().isRenamable()) {
+    /**
+     * Finds a problem that retrying will not solve, such as a missing engine or invalid settings.
+     */
+    Optional<String> permanentProblem(ControlMessage.PrecheckRequest request) {
+        if (!factory.stores().shared().isRenamable()) {
             return Optional.of("has a storage that cannot change its engine");
         }
-        if (question.generation() + 1 >= Places.GENERATIONS_MAX) {
+        if (request.generation() + 1 >= GenerationStorage.GENERATIONS_MAX) {
             return Optional.of("has changed its engine too often");
         }
-        EngineProvider provider = site.engines().find(question.engine()).orElse(null);
+        EngineProvider provider = factory.engines().find(request.engine()).orElse(null);
         if (provider == null) {
             return Optional.of(
                     "has no engine '"
-                            + question.engine()
+                            + request.engine()
                             + "' on its class path, only "
-                            + String.join(", ", site.engines().names()));
+                            + String.join(", ", factory.engines().names()));
         }
-        if (provider.protocolVersion() != question.protocolVersion()) {
+        if (provider.protocolVersion() != request.protocolVersion()) {
             return Optional.of(
                     "has version "
                             + provider.protocolVersion()
                             + " of that engine's protocol, not "
-                            + question.protocolVersion());
+                            + request.protocolVersion());
         }
         if (!provider.capabilities().contains(Capability.SNAPSHOT)) {
             return Optional.of("cannot use it: an engine without snapshots cannot take over");
         }
         try {
-            return settingsProblem(provider, question).or(site.engines()::objection);
+            return settingsProblem(provider, request).or(factory.engines()::objection);
         } catch (ConsensusException e) {
             return Optional.of(
                     e.error() instanceof ConsensusError.Unsupported
@@ -80,32 +82,35 @@ final class Preconditions {
         }
     }
 
-    private Optional<String> settingsProblem(EngineProvider provider, Control.Question question) {
-        Settings settings = site.settings(question.engine(), question.settings());
+    private Optional<String> settingsProblem(
+            EngineProvider provider, ControlMessage.PrecheckRequest request) {
+        Settings settings = factory.settings(request.engine(), request.settings());
         List<SettingProblem> problems = new ArrayList<>(provider.problems(settings));
-        problems.addAll(provider.problems(settings, question.members()));
+        problems.addAll(provider.problems(settings, request.members()));
         SettingProblem.refuse(problems);
-        Bytes beginning = site.beginning(question);
-        createWithoutStarting(question);
-        return question.beginning().isEmpty() || question.beginning().equals(beginning)
+        Bytes beginning = factory.beginning(request);
+        createWithoutStarting(request);
+        return request.beginning().isEmpty() || request.beginning().equals(beginning)
                 ? Optional.empty()
                 : Optional.of(
                         "has other settings for it than the leader; give those that must be the same, such as quorums, with the change");
     }
 
-    private void createWithoutStarting(Control.Question question) {
-        Generation asked =
+    private void createWithoutStarting(ControlMessage.PrecheckRequest request) {
+        Generation next =
                 new Generation(
-                        question.generation() + 1,
-                        question.engine(),
-                        question.settings(),
-                        question.members(),
+                        request.generation() + 1,
+                        request.engine(),
+                        request.settings(),
+                        request.members(),
                         1,
                         0,
                         0,
                         0,
-                        site.first());
-        StateMachine state = site.context().stateMachine();
-        site.stage(asked, new GenerationMachine(state, asked, succession, 0)).engine().close();
+                        factory.first());
+        StateMachine state = factory.context().stateMachine();
+        factory.createEngine(next, new GenerationMachine(state, next, succession, 0))
+                .engine()
+                .close();
     }
 }

@@ -9,52 +9,54 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A command by which a generation ends. The engine decides it like any other; only {@link
- * GenerationMachine} understands it.
+ * A command that ends a generation. The engine decides it like any other command; only {@link
+ * GenerationMachine} interprets it.
  *
- * <p>First comes {@link Close}: no command after it counts, so the members in force then are final.
- * Then {@link Open} names these members, and the next generation begins behind it; or {@link
- * Reopen} calls the change off, and commands count again.
+ * <p>A change starts with {@link Close}. Later commands have no effect, so the membership is final.
+ * Then either {@link Open} records that membership and starts the next generation, or {@link
+ * Reopen} cancels the change, and commands take effect again.
  */
 sealed interface Seal {
 
-    /** The first bytes of each seal: no other command begins like this. */
+    /**
+     * The prefix of every seal. {@link SwitchableEngine} refuses client commands with this prefix.
+     */
     Bytes MARK = Bytes.wrap(new byte[] {0, -9, 83, 101, 97, 108, 29, -77, 106, -58, 4, -119});
 
-    /** The result of a command that was decided and does not count. */
+    /** The result of a command that was decided but had no effect. */
     Bytes VOID = MARK.concat(Bytes.utf8("void"));
 
     /** The result of a {@link Close} that closed the generation. */
     Bytes CLOSED = MARK.concat(Bytes.utf8("closed"));
 
     /**
-     * From here on no command counts.
+     * Closes the generation: later commands have no effect.
      *
      * @param engine the next engine
      * @param settings see {@link Generation#settings}
-     * @param asked the members that have the engine, and those that are gone
+     * @param asked the members that passed the precheck, and those that were excluded from it
      */
     record Close(String engine, Map<String, String> settings, List<NodeId> asked) implements Seal {}
 
     /**
-     * The next generation begins here.
+     * Starts the next generation after this seal's position.
      *
-     * @param closedAt the position of the {@link Close} that it belongs to
-     * @param members the members in force
-     * @param versions the version of the next membership
-     * @param epochs the present epoch
+     * @param closedAt the position of the corresponding {@link Close}
+     * @param members the final members of the closed generation
+     * @param versions see {@link Generation#versions}
+     * @param epochs see {@link Generation#epochs}
      */
     record Open(long closedAt, List<Member> members, long versions, long epochs) implements Seal {}
 
     /**
-     * The generation goes on.
+     * Cancels the change, so that the generation continues.
      *
-     * @param closedAt the position of the {@link Close} that it belongs to
-     * @param reason why, for people
+     * @param closedAt the position of the corresponding {@link Close}
+     * @param reason the explanation for the operator
      */
     record Reopen(long closedAt, String reason) implements Seal {}
 
-    /** Does nothing but take a position, so that an idle group moves on. */
+    /** A no-op that makes an idle group decide one more position. */
     record Blank() implements Seal {}
 
     /** Whether a command is a seal. */
@@ -89,10 +91,10 @@ sealed interface Seal {
     }
 
     /**
-     * Reads a seal.
+     * Decodes a seal.
      *
-     * @throws IllegalArgumentException if a newer build has written it. It must not be passed over:
-     *     other replicas may understand it
+     * @throws IllegalArgumentException if a newer build wrote it. The caller must stop, not skip
+     *     the seal, because other replicas may apply it
      */
     static Seal decode(Bytes command) {
         return Fields.read(command.slice(MARK.size(), command.size()), Seal::read);

@@ -39,10 +39,10 @@ final class StateFetch {
     }
 
     /** Asks for the next piece, unless the answer to the last request may be on its way. */
-    void ask(long nowNanos, BiConsumer<NodeId, Control> send) {
+    void ask(long nowNanos, BiConsumer<NodeId, ControlMessage> send) {
         if (nowNanos - askedNanos >= REPEAT_NANOS) {
             askedNanos = nowNanos;
-            send.accept(from, new Control.Fetch(snapshot.position(), draft.size()));
+            send.accept(from, new ControlMessage.Fetch(snapshot.position(), draft.size()));
         }
     }
 
@@ -51,7 +51,7 @@ final class StateFetch {
      *
      * @return whether it was the one that was asked for
      */
-    boolean take(NodeId sender, Control.Piece piece, long nowNanos) throws IOException {
+    boolean take(NodeId sender, ControlMessage.Chunk piece, long nowNanos) throws IOException {
         boolean isNext =
                 sender.equals(from)
                         && piece.position() == snapshot.position()
@@ -67,7 +67,7 @@ final class StateFetch {
     }
 
     /** Whether the sender no longer has that snapshot. */
-    boolean isOver(NodeId sender, Control.Piece piece) {
+    boolean isOver(NodeId sender, ControlMessage.Chunk piece) {
         return sender.equals(from)
                 && piece.position() == snapshot.position()
                 && piece.offset() == draft.size()

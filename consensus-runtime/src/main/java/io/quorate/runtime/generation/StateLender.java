@@ -22,13 +22,13 @@ final class StateLender {
     private static final class Loan {
         private final SnapshotInfo snapshot;
         private final InputStream in;
-        private Control.Piece last;
+        private ControlMessage.Chunk last;
         private long usedNanos;
 
         Loan(SnapshotInfo snapshot, InputStream in) {
             this.snapshot = snapshot;
             this.in = in;
-            this.last = new Control.Piece(snapshot.position(), 0, Bytes.EMPTY);
+            this.last = new ControlMessage.Chunk(snapshot.position(), 0, Bytes.EMPTY);
         }
     }
 
@@ -40,30 +40,33 @@ final class StateLender {
     }
 
     /** The piece that a node asks for; an empty one if it has to begin with a newer snapshot. */
-    Control.Piece piece(NodeId to, Control.Fetch fetch, SnapshotStore store, long nowNanos) {
+    ControlMessage.Chunk piece(
+            NodeId to, ControlMessage.Fetch fetch, SnapshotStore store, long nowNanos) {
         try {
             Loan loan = loan(to, fetch, store);
             if (loan == null) {
-                return new Control.Piece(fetch.position(), fetch.offset(), Bytes.EMPTY);
+                return new ControlMessage.Chunk(fetch.position(), fetch.offset(), Bytes.EMPTY);
             }
             loan.usedNanos = nowNanos;
             if (loan.last.offset() != fetch.offset() || loan.last.bytes().isEmpty()) {
                 byte[] bytes = loan.in.readNBytes(pieceBytes);
-                loan.last = new Control.Piece(fetch.position(), fetch.offset(), Bytes.wrap(bytes));
+                loan.last =
+                        new ControlMessage.Chunk(
+                                fetch.position(), fetch.offset(), Bytes.wrap(bytes));
             }
             return loan.last;
         } catch (IOException e) {
             end(to);
-            return new Control.Piece(fetch.position(), fetch.offset(), Bytes.EMPTY);
+            return new ControlMessage.Chunk(fetch.position(), fetch.offset(), Bytes.EMPTY);
         }
     }
 
     /** Goes on with a loan, or begins one where its receiver has come to. */
-    private @Nullable Loan loan(NodeId to, Control.Fetch fetch, SnapshotStore store)
+    private @Nullable Loan loan(NodeId to, ControlMessage.Fetch fetch, SnapshotStore store)
             throws IOException {
         Loan present = loans.get(to);
         if (present != null && present.snapshot.position() == fetch.position()) {
-            Control.Piece last = present.last;
+            ControlMessage.Chunk last = present.last;
             boolean again = last.offset() == fetch.offset();
             if (again || last.offset() + last.bytes().size() == fetch.offset()) {
                 return present;

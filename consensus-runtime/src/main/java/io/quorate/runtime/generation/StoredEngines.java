@@ -11,7 +11,7 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 
 /**
- * The engines that a storage names. They can be read even if its log is damaged.
+ * The engines that wrote a storage. They can be read even if the log is damaged.
  *
  * @param first see {@link StoredGroup#firstEngine}
  * @param byLog see {@link StoredGroup#enginesByLog}
@@ -23,24 +23,31 @@ public record StoredEngines(String first, Map<Integer, String> byLog) {
     }
 
     /**
-     * Reads them from the notes of a storage.
+     * Reads the engines from a storage's metadata records.
      *
-     * @param owner the engine that the storage belongs to
+     * @param owner the engine name that the storage is marked with
      */
     public static StoredEngines read(String owner, IntFunction<Optional<Bytes>> notes, int group) {
-        Chain chain = Chain.of(notes.apply(Places.noteOf(group))).orElse(null);
+        GenerationChain chain =
+                GenerationChain.of(notes.apply(GenerationStorage.chainKeyOf(group))).orElse(null);
         if (chain == null) {
             if (owner.equals(StoredGroup.CHANGED)) {
-                throw Chain.damaged("it is missing");
+                throw GenerationChain.damaged("it is missing");
             }
             return new StoredEngines(owner, Map.of(group, owner));
         }
         Map<Integer, String> engines = new HashMap<>();
-        chain.all().forEach(each -> engines.put(Places.of(each.number(), group), each.engine()));
-        return new StoredEngines(chain.present().origin(), engines);
+        chain.all()
+                .forEach(
+                        each ->
+                                engines.put(
+                                        GenerationStorage.of(each.number(), group), each.engine()));
+        return new StoredEngines(chain.current().origin(), engines);
     }
 
-    /** The formats of all logs; empty if an engine has none. */
+    /**
+     * The format of each log, by log number; empty if any of the engines has no {@link LogFormat}.
+     */
     public SortedMap<Integer, LogFormat> formats(Function<String, Optional<LogFormat>> ofEngine) {
         SortedMap<Integer, LogFormat> formats = new TreeMap<>();
         byLog.forEach(

@@ -9,17 +9,20 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * The open storage of a group that may have changed its engine, and the engines that it names.
+ * The open storage of a group that may have changed its engine, and the engines that wrote it.
  *
- * @param firstEngine the engine that the group began with. Nodes name it in the handshake of their
- *     transports, whichever engine serves the group
- * @param enginesByLog the engine of each generation that is still needed, by the number under which
- *     the storage keeps its log
+ * @param firstEngine the engine of the first generation. Transport handshakes always use this name,
+ *     whichever engine serves the group
+ * @param enginesByLog the engine of each generation that is still needed, by the storage group
+ *     number of its log
  */
 public record StoredGroup(Storage storage, String firstEngine, Map<Integer, String> enginesByLog)
         implements AutoCloseable {
 
-    /** The owner of a storage whose group has changed its engine; other builds refuse it. */
+    /**
+     * The engine name that a storage is marked with after its first engine change. Builds that do
+     * not support engine changes refuse to open such a storage.
+     */
     public static final String CHANGED = "changed-engine";
 
     public StoredGroup {
@@ -27,10 +30,11 @@ public record StoredGroup(Storage storage, String firstEngine, Map<Integer, Stri
     }
 
     /**
-     * Opens a storage, whichever engine it belongs to.
+     * Opens a storage, whichever engine name it is marked with.
      *
-     * @param opening such as {@link StorageProvider#open}, whose exceptions are passed on
-     * @param context its engine counts only if the storage is new
+     * @param opening opens the storage, such as {@link StorageProvider#open}; its exceptions are
+     *     propagated
+     * @param context its engine name is used only if the storage is new
      */
     public static StoredGroup open(
             Function<StorageContext, Storage> opening, StorageContext context, int group) {

@@ -44,10 +44,10 @@ final class Succession implements GenerationMachine.Listener {
     /** What the succession needs of the engine around it. All are told on the lane. */
     interface Host {
         /** This engine is about to be started. */
-        void starts(Stage stage);
+        void starts(RunningGeneration running);
 
         /** This engine serves the group from now on. */
-        void serves(Stage stage);
+        void serves(RunningGeneration running);
 
         /** A change was called off. */
         void reopened(Closing closing, String reason);
@@ -62,21 +62,21 @@ final class Succession implements GenerationMachine.Listener {
         void failed(ConsensusError why);
     }
 
-    private final Site site;
+    private final GenerationFactory factory;
     private final StateMachine state;
     private final Lanes lanes;
     private final Host host;
 
     /** All engines that were started and not closed. */
-    private final Set<Stage> running = ConcurrentHashMap.newKeySet();
+    private final Set<RunningGeneration> started = ConcurrentHashMap.newKeySet();
 
     /** The newest generation that each peer has reported. */
     private final Map<NodeId, Integer> reached = new HashMap<>();
 
-    private Chain chain;
+    private GenerationChain chain;
 
-    private @Nullable Stage active;
-    private @Nullable Stage former;
+    private @Nullable RunningGeneration active;
+    private @Nullable RunningGeneration former;
 
     /** The generation that is to begin here. */
     private @Nullable Generation awaited;
@@ -88,53 +88,56 @@ final class Succession implements GenerationMachine.Listener {
     private long retryNanos;
     private long snapshotNanos;
 
-    Succession(Site site, Lanes lanes, Host host) {
-        this.site = site;
-        this.state = site.context().stateMachine();
+    Succession(GenerationFactory factory, Lanes lanes, Host host) {
+        this.factory = factory;
+        this.state = factory.context().stateMachine();
         this.lanes = lanes;
         this.host = host;
         this.retryNanos = lanes.nanoTime();
-        this.chain = Chain.from(Generation.first(site.first(), site.context().initialMembers()));
+        this.chain =
+                GenerationChain.from(
+                        Generation.first(factory.first(), factory.context().initialMembers()));
     }
 
     // ---- the start ----
 
     /** Goes on where the last life of the node has ended. */
     void start() {
-        Chain noted = Chain.read(site.places()).orElse(chain);
+        GenerationChain noted = GenerationChain.read(factory.stores()).orElse(chain);
         chain = noted;
-        Generation present = noted.present();
+        Generation current = noted.current();
         // If the state was set back, an engine before knows what it lacks.
         Generation newest = newestWithState(noted);
         serve(newest);
-        if (newest.equals(present) && !noted.formers().isEmpty() && !hasSnapshot(present)) {
-            helpOthers(noted.formers().get(noted.formers().size() - 1), present);
+        if (newest.equals(current) && !noted.earlier().isEmpty() && !hasSnapshot(current)) {
+            helpOthers(noted.earlier().get(noted.earlier().size() - 1), current);
         }
-        if (present.number() > 0) {
+        if (current.number() > 0) {
             lanes.background(() -> releaseAllBut(noted));
         }
     }
 
     /** The newest generation whose beginning the state contains, or can be given by a snapshot. */
-    private Generation newestWithState(Chain noted) {
+    private Generation newestWithState(GenerationChain noted) {
         List<Generation> all = noted.all();
         int newest = all.size() - 1;
-        while (newest > 0 && !hasSnapshot(all.get(newest)) && !isWhole(all.get(newest))) {
+        while (newest > 0 && !hasSnapshot(all.get(newest)) && !containsHistory(all.get(newest))) {
             newest--;
         }
         return all.get(newest);
     }
 
-    private boolean isWhole(Generation generation) {
-        return GenerationMachine.isWhole(state.lastApplied(), generation);
+    private boolean containsHistory(Generation generation) {
+        return GenerationMachine.containsHistory(state.lastApplied(), generation);
     }
 
     private boolean hasSnapshot(Generation generation) {
-        return site.places().snapshotOf(generation).isPresent();
+        return factory.stores().snapshotOf(generation).isPresent();
     }
 
-    private void helpOthers(Generation before, Generation present) {
-        Stage helping = site.stage(before, GenerationMachine.ended(state, before, present, this));
+    private void helpOthers(Generation before, Generation current) {
+        RunningGeneration helping =
+                factory.createEngine(before, GenerationMachine.ended(state, before, current, this));
         run(helping);
         former = helping;
     }
@@ -142,40 +145,40 @@ final class Succession implements GenerationMachine.Listener {
     private void serve(Generation generation) {
         GenerationMachine machine =
                 new GenerationMachine(state, generation, this, state.lastApplied());
-        Stage stage = site.stage(generation, machine);
-        host.starts(stage);
-        run(stage);
+        RunningGeneration running = factory.createEngine(generation, machine);
+        host.starts(running);
+        run(running);
         former = active;
-        active = stage;
+        active = running;
         isProposing = false;
         isSnapshotting = false;
         servedNanos = lanes.nanoTime();
         snapshotNanos = servedNanos - SNAPSHOT_NANOS;
-        host.serves(stage);
+        host.serves(running);
     }
 
-    private void run(Stage stage) {
-        running.add(stage);
+    private void run(RunningGeneration running) {
+        started.add(running);
         try {
-            stage.engine().start();
+            running.engine().start();
         } catch (RuntimeException e) {
-            running.remove(stage);
-            stage.engine().close();
+            started.remove(running);
+            running.engine().close();
             throw e;
         }
     }
 
-    Stage active() {
+    RunningGeneration active() {
         return Objects.requireNonNull(active);
     }
 
-    Chain chain() {
+    GenerationChain chain() {
         return chain;
     }
 
     /** Whether the present generation is complete here, and nothing is left of the one before. */
     boolean isSettled() {
-        return chain.formers().isEmpty() && awaited == null && active().machine().isOpen();
+        return chain.earlier().isEmpty() && awaited == null && active().machine().isOpen();
     }
 
     /** A peer takes part in this generation. */
@@ -244,29 +247,29 @@ final class Succession implements GenerationMachine.Listener {
 
     /** Proposes the end of a generation that is closed. */
     private void end() {
-        Stage stage = active();
-        Closing closing = stage.machine().closing();
-        if (closing == null || stage.machine().isOver() || isProposing) {
+        RunningGeneration running = active();
+        Closing closing = running.machine().closing();
+        if (closing == null || running.machine().isOver() || isProposing) {
             return;
         }
-        EngineStatus status = stage.status();
+        EngineStatus status = running.status();
         boolean isDue = lanes.nanoTime() - closedNanos > PATIENCE_NANOS;
         // The members in it are those in force when as much was decided.
         boolean isRecent = Math.min(status.decided(), status.applied()) >= closing.position();
         if (!isRecent && status.leading()) {
             // An engine without work may be slow to renew its status.
-            propose(stage, new Seal.Blank());
+            propose(running, new Seal.Blank());
         }
         if (!isRecent || !(status.leading() || isDue)) {
             return;
         }
         closedNanos = lanes.nanoTime();
-        propose(stage, ending(closing, status));
+        propose(running, ending(closing, status));
     }
 
-    private void propose(Stage stage, Seal seal) {
+    private void propose(RunningGeneration running, Seal seal) {
         isProposing = true;
-        stage.engine()
+        running.engine()
                 .propose(seal.encode())
                 .whenComplete((result, failure) -> lanes.loop(() -> proposed(result)));
     }
@@ -302,7 +305,7 @@ final class Succession implements GenerationMachine.Listener {
                     boolean leads = active().engine().status().leading();
                     if (isFirst) {
                         claimStorage();
-                        site.lay(next);
+                        factory.createStorage(next);
                         note(chain.followedBy(next));
                     }
                     Generation begun = noted(next);
@@ -313,7 +316,7 @@ final class Succession implements GenerationMachine.Listener {
                     if (isFirst && leads) {
                         active().engine().campaign();
                     }
-                    if (chain.formers().isEmpty()) {
+                    if (chain.earlier().isEmpty()) {
                         retire(former);
                         former = null;
                     }
@@ -327,7 +330,7 @@ final class Succession implements GenerationMachine.Listener {
                 return noted;
             }
         }
-        throw Invariant.violation(begun + " has begun in another way before: " + chain);
+        throw Invariant.violation(begun + " was initialized differently before: " + chain);
     }
 
     /**
@@ -336,45 +339,45 @@ final class Succession implements GenerationMachine.Listener {
      * end can begin with the snapshot.
      */
     private void settle() {
-        List<Generation> formers = chain.formers();
-        Generation present = chain.present();
-        if (formers.isEmpty() || active().generation().number() != present.number()) {
+        List<Generation> earlier = chain.earlier();
+        Generation current = chain.current();
+        if (earlier.isEmpty() || active().generation().number() != current.number()) {
             return;
         }
-        if (!hasSnapshot(present)) {
+        if (!hasSnapshot(current)) {
             takeSnapshot(active());
-        } else if (haveAllBegun(present) || lanes.nanoTime() - servedNanos > GRACE_NANOS) {
+        } else if (haveAllBegun(current) || lanes.nanoTime() - servedNanos > GRACE_NANOS) {
             tryTo(
-                    "give up " + formers,
+                    "give up " + earlier,
                     () -> {
-                        note(Chain.from(present));
+                        note(GenerationChain.from(current));
                         retire(former);
                         former = null;
-                        lanes.background(() -> formers.forEach(one -> release(one.number())));
+                        lanes.background(() -> earlier.forEach(one -> release(one.number())));
                     });
         }
     }
 
-    private boolean haveAllBegun(Generation present) {
-        return present.members().members().stream()
+    private boolean haveAllBegun(Generation current) {
+        return current.members().members().stream()
                 .map(Member::id)
-                .filter(node -> !node.equals(site.context().self()))
-                .allMatch(node -> reached.getOrDefault(node, 0) >= present.number());
+                .filter(node -> !node.equals(factory.context().self()))
+                .allMatch(node -> reached.getOrDefault(node, 0) >= current.number());
     }
 
-    private void takeSnapshot(Stage stage) {
+    private void takeSnapshot(RunningGeneration running) {
         if (isSnapshotting || lanes.nanoTime() - snapshotNanos < SNAPSHOT_NANOS) {
             return;
         }
-        EngineStatus status = stage.engine().status();
-        if (status.applied() > stage.generation().start()) {
+        EngineStatus status = running.engine().status();
+        if (status.applied() > running.generation().start()) {
             isSnapshotting = true;
             snapshotNanos = lanes.nanoTime();
-            stage.engine()
+            running.engine()
                     .snapshot()
                     .whenComplete((done, why) -> lanes.loop(() -> isSnapshotting = false));
         } else if (status.leading() && !isProposing) {
-            propose(stage, new Seal.Blank());
+            propose(running, new Seal.Blank());
         }
     }
 
@@ -386,11 +389,11 @@ final class Succession implements GenerationMachine.Listener {
         tryTo(
                 "join " + later,
                 () -> {
-                    if (chain.present().number() != later.number()) {
+                    if (chain.current().number() != later.number()) {
                         claimStorage();
-                        site.lay(later);
+                        factory.createStorage(later);
                     }
-                    note(Chain.from(later));
+                    note(GenerationChain.from(later));
                     host.tell("joins " + later);
                     // Two engines must not use the state at once.
                     active().engine().close();
@@ -401,14 +404,14 @@ final class Succession implements GenerationMachine.Listener {
 
     /** Keeps older builds out. The name of the first engine moves into the note before. */
     private void claimStorage() {
-        if (chain.present().number() == 0) {
+        if (chain.current().number() == 0) {
             note(chain);
-            site.places().storage().rename(StoredGroup.CHANGED);
+            factory.stores().shared().rename(StoredGroup.CHANGED);
         }
     }
 
-    private void note(Chain next) {
-        next.writeTo(site.places());
+    private void note(GenerationChain next) {
+        next.writeTo(factory.stores());
         chain = next;
     }
 
@@ -434,21 +437,21 @@ final class Succession implements GenerationMachine.Listener {
     }
 
     private void retryLater(String what, Exception why) {
-        LOG.warn("node {} cannot {} yet: {}", site.context().self(), what, why.getMessage());
+        LOG.warn("node {} cannot {} yet: {}", factory.context().self(), what, why.getMessage());
         retryNanos = lanes.nanoTime() + PATIENCE_NANOS;
     }
 
     // ---- the end of engines ----
 
     /** Closes an engine that nobody needs any more, and gives up what it has stored. */
-    private void retire(@Nullable Stage stage) {
-        if (stage != null) {
-            int number = stage.generation().number();
+    private void retire(@Nullable RunningGeneration running) {
+        if (running != null) {
+            int number = running.generation().number();
             boolean isNeeded = chain.has(number);
             lanes.background(
                     () -> {
-                        stage.engine().close();
-                        running.remove(stage);
+                        running.engine().close();
+                        started.remove(running);
                         if (!isNeeded) {
                             release(number);
                         }
@@ -457,8 +460,8 @@ final class Succession implements GenerationMachine.Listener {
     }
 
     /** A crash may have come between two steps. */
-    private void releaseAllBut(Chain needed) {
-        for (int number = 0; number < needed.present().number(); number++) {
+    private void releaseAllBut(GenerationChain needed) {
+        for (int number = 0; number < needed.current().number(); number++) {
             if (!needed.has(number)) {
                 release(number);
             }
@@ -467,7 +470,7 @@ final class Succession implements GenerationMachine.Listener {
 
     private void release(int generation) {
         try {
-            site.places().release(generation);
+            factory.stores().release(generation);
         } catch (IOException | ConsensusException e) {
             LOG.warn("what generation {} has stored stays: {}", generation, e.getMessage());
         }
@@ -475,6 +478,6 @@ final class Succession implements GenerationMachine.Listener {
 
     /** Closes all engines that run here. Any thread; after the lanes ended, none follows. */
     void close() {
-        running.forEach(stage -> stage.engine().close());
+        started.forEach(running -> running.engine().close());
     }
 }

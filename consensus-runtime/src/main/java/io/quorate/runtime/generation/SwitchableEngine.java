@@ -35,11 +35,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * An engine that another one can take the place of while the group runs: {@link #changeEngine}.
- * Positions, epochs and versions of the membership go on; the state machine notices nothing.
+ * A {@link ConsensusEngine} whose underlying engine can be replaced while the group runs, with
+ * {@link #changeEngine}. Positions, epochs and membership versions keep growing across a change,
+ * and the state machine does not notice it.
  *
- * <p>As long as no engine was changed, it writes nothing of its own, and what it stores can be
- * opened without it.
+ * <p>Until the first change, this class stores nothing of its own, so the plain engine can open the
+ * same storage.
  */
 public final class SwitchableEngine implements ConsensusEngine {
 
@@ -50,86 +51,87 @@ public final class SwitchableEngine implements ConsensusEngine {
     /** More messages about changes are dropped; who sent them asks again. */
     private static final int UNREAD_MAX = 1_000;
 
-    private final Site site;
+    private final GenerationFactory factory;
     private final Lanes lanes;
     private final Succession succession;
-    private final Exchange exchange;
-    private final Changes changes;
+    private final GenerationCatchUp exchange;
+    private final ChangeRequests changes;
     private final EventRelay events = new EventRelay();
 
-    /** What engines that were closed have counted. Guarded by itself. */
-    private final TreeMap<String, Long> counted = new TreeMap<>();
+    /** The final counters of engines that no longer serve. Guarded by itself. */
+    private final TreeMap<String, Long> retiredCounters = new TreeMap<>();
 
     /** Messages about changes that came since one was read. */
     private final AtomicInteger unread = new AtomicInteger();
 
     private final CountDownLatch startEnded = new CountDownLatch(1);
 
-    private volatile @Nullable Stage serving;
+    private volatile @Nullable RunningGeneration serving;
     private volatile ChangeStep step = ChangeStep.NONE;
     private volatile @Nullable ConsensusError failure;
     private boolean started;
     private volatile boolean closed;
 
-    /** Tells the newest plan for the next look from older ones. The lane's. */
-    private long plans;
+    /** Incremented at each reschedule, so that stale timers do nothing. Loop lane only. */
+    private long lastPollId;
 
     private SwitchableEngine(EngineContext context, String first, Engines engines, Lanes lanes) {
-        Router router =
-                new Router(
+        GenerationRouter router =
+                new GenerationRouter(
                         context.transport(),
                         context.group(),
                         context.initialMembers().members(),
                         this::receive);
         this.lanes = lanes;
-        this.site =
-                new Site(
+        this.factory =
+                new GenerationFactory(
                         context,
                         first,
                         engines,
-                        new Places(context.storage(), context.group()),
+                        new GenerationStorage(context.storage(), context.group()),
                         router);
-        this.succession = new Succession(site, lanes, new Surroundings());
-        this.exchange = new Exchange(site, succession, lanes.nanoTime());
-        this.changes = new Changes(site, succession, exchange, lanes);
-        SettingProblem.refuse(site.provider(first).problems(context.settings()));
-        if (context.generation() != 0 || context.group() >= Places.GROUPS_MAX) {
+        this.succession = new Succession(factory, lanes, new Surroundings());
+        this.exchange = new GenerationCatchUp(factory, succession, lanes.nanoTime());
+        this.changes = new ChangeRequests(factory, succession, exchange, lanes);
+        SettingProblem.refuse(factory.provider(first).problems(context.settings()));
+        if (context.generation() != 0 || context.group() >= GenerationStorage.GROUPS_MAX) {
             throw new ConsensusError.Invalid(
-                            "a group begins with generation 0, and is below " + Places.GROUPS_MAX)
+                            "a group begins with generation 0, and is below "
+                                    + GenerationStorage.GROUPS_MAX)
                     .asException();
         }
     }
 
     /**
-     * Makes an engine, not yet running.
+     * Creates an engine without starting it.
      *
-     * @param context as for the first engine itself, with its settings. Its storage was opened by
-     *     {@link StoredGroup#open}
-     * @param first its {@link StoredGroup#firstEngine}, the same on every node
-     * @param engines all engines that the node has
+     * @param context the context for the first generation's engine, with that engine's settings.
+     *     Its storage must come from {@link StoredGroup#open}
+     * @param first the storage's {@link StoredGroup#firstEngine}, equal on all nodes
+     * @param engines all engines available on this node
      */
     public static SwitchableEngine create(EngineContext context, String first, Engines engines) {
         String name = "generations-" + context.group() + "-" + context.self();
         return onLanes(context, first, engines, Lanes.withThreads(name));
     }
 
-    /** As {@link #create}, on given lanes, which are closed with it. */
+    /** Like {@link #create}, but runs on the given lanes, and closes them when it is closed. */
     public static SwitchableEngine onLanes(
             EngineContext context, String first, Engines engines, Lanes lanes) {
         return new SwitchableEngine(context, first, engines, lanes);
     }
 
     /**
-     * Lets another engine take over, on all nodes. Needs to be asked of the leader. Completes when
-     * this node is served by it.
+     * Switches all nodes to another engine. Call it on the leader. The result completes when the
+     * new engine serves this node.
      *
-     * <p>Proposals that are under way are decided by the one engine or the other, or refused. There
-     * is a short time in which all are refused.
+     * <p>Proposals in flight are either decided by one of the two engines or refused. For a short
+     * time, all proposals are refused.
      *
-     * <p>Completes exceptionally with a {@link ConsensusException}: {@link
-     * ConsensusError.NotLeader}, or {@link ConsensusError.Invalid} that names a node that could not
-     * change and says why; then the engine stays as it is. With any other error the change may yet
-     * happen: look at {@link #generation}.
+     * <p>The result fails with a {@link ConsensusException}. After {@link
+     * ConsensusError.NotLeader}, or {@link ConsensusError.Invalid} with the node and the reason
+     * that prevent the change, the engine is unchanged. After any other error, the change may still
+     * happen: check {@link #generation}.
      */
     public CompletionStage<Generation> changeEngine(EngineChange change) {
         CompletableFuture<Generation> outcome = new CompletableFuture<>();
@@ -147,43 +149,46 @@ public final class SwitchableEngine implements ConsensusEngine {
 
     /** The generation that serves the group on this node; empty before the start. */
     public Optional<Generation> generation() {
-        return Optional.ofNullable(serving).map(Stage::generation);
-    }
-
-    /** How far a change has come on this node. Ask for the {@link #generation} first. */
-    public ChangeStep step() {
-        Stage stage = serving;
-        return stage == null || stage.machine().isOpen() ? step : ChangeStep.SEALED;
-    }
-
-    /** The settings of the engine that serves. */
-    public Settings settings() {
-        Stage stage = serving;
-        return stage == null ? site.context().settings() : stage.settings();
+        return Optional.ofNullable(serving).map(RunningGeneration::generation);
     }
 
     /**
-     * The snapshots of a generation. One at its {@link Generation#start}, and one of a generation
-     * that has ended, may be an empty placeholder.
+     * The progress of an engine change on this node. For a consistent view, read {@link
+     * #generation} first.
      */
-    public SnapshotStore snapshots(Generation generation) {
-        return site.places().snapshots(generation);
+    public ChangeStep step() {
+        RunningGeneration running = serving;
+        return running == null || running.machine().isOpen() ? step : ChangeStep.SEALED;
     }
 
-    // ---- the engine ----
+    /** The settings of the serving engine. */
+    public Settings settings() {
+        RunningGeneration running = serving;
+        return running == null ? factory.context().settings() : running.settings();
+    }
+
+    /**
+     * The snapshot store of a generation. Its snapshot may be an empty placeholder if it is at the
+     * generation's {@link Generation#start}, or if the generation has ended.
+     */
+    public SnapshotStore snapshots(Generation generation) {
+        return factory.stores().snapshots(generation);
+    }
+
+    // ---- ConsensusEngine ----
 
     @Override
     public String name() {
-        Stage stage = serving;
-        return stage == null ? site.first() : stage.engine().name();
+        RunningGeneration running = serving;
+        return running == null ? factory.first() : running.engine().name();
     }
 
     @Override
     public Set<Capability> capabilities() {
-        Stage stage = serving;
-        return stage == null
-                ? site.provider(site.first()).capabilities()
-                : stage.engine().capabilities();
+        RunningGeneration running = serving;
+        return running == null
+                ? factory.provider(factory.first()).capabilities()
+                : running.engine().capabilities();
     }
 
     @Override
@@ -206,7 +211,10 @@ public final class SwitchableEngine implements ConsensusEngine {
         lanes.loop(this::look);
     }
 
-    /** An engine may hand over the end of its generation before its own start returns. */
+    /**
+     * Blocks the loop lane during {@link #start}: an engine may apply seals, which queue tasks on
+     * this lane, before its own start returns.
+     */
     private void awaitStart() {
         try {
             startEnded.await();
@@ -217,8 +225,8 @@ public final class SwitchableEngine implements ConsensusEngine {
 
     @Override
     public CompletionStage<ProposalResult> propose(Bytes command) {
-        Stage stage = serving;
-        if (stage == null || failure != null) {
+        RunningGeneration running = serving;
+        if (running == null || failure != null) {
             return CompletableFuture.completedStage(new ProposalResult.Refused(whyIdle()));
         }
         if (Seal.isSeal(command)) {
@@ -227,70 +235,70 @@ public final class SwitchableEngine implements ConsensusEngine {
                             new ConsensusError.Invalid(
                                     "the command begins like those that change the engine")));
         }
-        return stage.propose(command);
+        return running.propose(command);
     }
 
     @Override
     public CompletionStage<ReadResult> read(ReadMode mode) {
-        Stage stage = serving;
-        return stage == null || failure != null
+        RunningGeneration running = serving;
+        return running == null || failure != null
                 ? CompletableFuture.completedStage(new ReadResult.Refused(whyIdle()))
-                : stage.read(mode);
+                : running.read(mode);
     }
 
     @Override
     public CompletionStage<Membership> changeMembership(MembershipChange change) {
-        Stage stage = serving;
-        return stage == null || failure != null
+        RunningGeneration running = serving;
+        return running == null || failure != null
                 ? CompletableFuture.failedStage(whyIdle().asException())
-                : new MembershipConfirmation(stage, lanes).of(change);
+                : new MembershipConfirmation(running, lanes).of(change);
     }
 
     @Override
     public CompletionStage<Void> transferLeadership(NodeId target) {
-        Stage stage = serving;
-        return stage == null || failure != null
+        RunningGeneration running = serving;
+        return running == null || failure != null
                 ? CompletableFuture.failedStage(whyIdle().asException())
-                : stage.engine().transferLeadership(target);
+                : running.engine().transferLeadership(target);
     }
 
     @Override
     public CompletionStage<Boolean> handOver() {
-        Stage stage = serving;
-        return stage == null || failure != null
+        RunningGeneration running = serving;
+        return running == null || failure != null
                 ? CompletableFuture.completedStage(false)
-                : stage.engine().handOver();
+                : running.engine().handOver();
     }
 
     @Override
     public void campaign() {
-        Stage stage = serving;
-        if (stage != null) {
-            stage.engine().campaign();
+        RunningGeneration running = serving;
+        if (running != null) {
+            running.engine().campaign();
         }
     }
 
     @Override
     public CompletionStage<Long> snapshot() {
-        Stage stage = serving;
-        return stage == null || failure != null
+        RunningGeneration running = serving;
+        return running == null || failure != null
                 ? CompletableFuture.failedStage(whyIdle().asException())
-                : stage.engine().snapshot();
+                : running.engine().snapshot();
     }
 
     @Override
     public EngineStatus status() {
-        Stage stage = serving;
+        RunningGeneration running = serving;
         ConsensusError why = failure;
-        if (stage != null && why == null) {
-            EngineStatus status = stage.status();
+        if (running != null && why == null) {
+            EngineStatus status = running.status();
             if (!isJoining(status)) {
                 return status;
             }
         }
         Health health = why == null ? Health.STARTING : Health.FAILED;
         return new EngineStatus(
-                site.context().self(),
+                factory.context().self(),
                 name(),
                 health,
                 "none",
@@ -300,46 +308,51 @@ public final class SwitchableEngine implements ConsensusEngine {
                 0,
                 0,
                 0,
-                site.context().initialMembers(),
+                factory.context().initialMembers(),
                 List.of(),
                 Optional.ofNullable(why));
     }
 
-    /** A node that joins a later generation closes its engine before the next one starts. */
+    /**
+     * Whether the old engine was closed to join a later generation whose engine has not started
+     * yet.
+     */
     private boolean isJoining(EngineStatus status) {
         return status.health() == Health.CLOSED && !closed;
     }
 
     @Override
     public String quorum() {
-        Stage stage = serving;
-        return stage == null ? "" : stage.engine().quorum();
+        RunningGeneration running = serving;
+        return running == null ? "" : running.engine().quorum();
     }
 
     @Override
     public String explain() {
-        Stage stage = serving;
-        if (stage == null || failure != null) {
-            return "node " + site.context().self() + ": " + whyIdle().message();
+        RunningGeneration running = serving;
+        if (running == null || failure != null) {
+            return "node " + factory.context().self() + ": " + whyIdle().message();
         }
-        if (isJoining(stage.status())) {
-            return "node " + site.context().self() + " starts the engine that the others run";
+        if (isJoining(running.status())) {
+            return "node " + factory.context().self() + " starts the engine that the others run";
         }
         String complaint = exchange.complaint();
-        return stage.engine().explain() + (complaint.isEmpty() ? "" : "; " + complaint);
+        return running.engine().explain() + (complaint.isEmpty() ? "" : "; " + complaint);
     }
 
-    /** The sums over all generations since the start. */
+    /** The sums of the counters of all generations since this node started. */
     @Override
     public SortedMap<String, Long> counters() {
         TreeMap<String, Long> sums;
-        Stage stage;
-        synchronized (counted) {
-            sums = new TreeMap<>(counted);
-            stage = serving;
+        RunningGeneration running;
+        synchronized (retiredCounters) {
+            sums = new TreeMap<>(retiredCounters);
+            running = serving;
         }
-        if (stage != null) {
-            stage.engine().counters().forEach((name, count) -> sums.merge(name, count, Long::sum));
+        if (running != null) {
+            running.engine()
+                    .counters()
+                    .forEach((name, count) -> sums.merge(name, count, Long::sum));
         }
         return sums;
     }
@@ -369,10 +382,10 @@ public final class SwitchableEngine implements ConsensusEngine {
         return why == null ? new ConsensusError.Closed() : why;
     }
 
-    // ---- on the lane ----
+    // ---- loop lane ----
 
     private void receive(Envelope envelope) {
-        EngineContext context = site.context();
+        EngineContext context = factory.context();
         boolean isForThis =
                 envelope.cluster().equals(context.cluster())
                         && envelope.to().equals(context.self())
@@ -388,21 +401,21 @@ public final class SwitchableEngine implements ConsensusEngine {
                 });
     }
 
-    /** Looks after everything, and again after a while. */
+    /** Performs all steps that are due, and schedules the next poll. */
     private void look() {
-        Stage stage = serving;
-        if (stage == null || failure != null) {
+        RunningGeneration running = serving;
+        if (running == null || failure != null) {
             return;
         }
         succession.act();
-        exchange.act(stage.engine().status().leader().isPresent(), lanes.nanoTime());
+        exchange.act(running.engine().status().leader().isPresent(), lanes.nanoTime());
         changes.act();
         step = presentStep();
-        long plan = ++plans;
+        long pollId = ++lastPollId;
         lanes.loopAfter(
                 step == ChangeStep.NONE ? IDLE_NANOS : BUSY_NANOS,
                 () -> {
-                    if (plan == plans) {
+                    if (pollId == lastPollId) {
                         look();
                     }
                 });
@@ -421,13 +434,13 @@ public final class SwitchableEngine implements ConsensusEngine {
         return exchange.inquiry() == null ? ChangeStep.NONE : ChangeStep.ASKING;
     }
 
-    private void say(EngineEvent.Kind kind, String detail) {
+    private void publishEvent(EngineEvent.Kind kind, String detail) {
         EngineStatus status = status();
-        events.pass(
+        events.publish(
                 new EngineEvent(
                         kind,
                         status.node(),
-                        site.context().group(),
+                        factory.context().group(),
                         status.epoch(),
                         status.decided(),
                         status.leader(),
@@ -437,32 +450,33 @@ public final class SwitchableEngine implements ConsensusEngine {
     private final class Surroundings implements Succession.Host {
 
         @Override
-        public void starts(Stage stage) {
-            stage.engine().addListener(event -> events.pass(event, stage, serving));
+        public void starts(RunningGeneration running) {
+            running.engine().addListener(event -> events.publish(event, running, serving));
         }
 
         @Override
-        public void serves(Stage stage) {
-            Stage before = serving;
+        public void serves(RunningGeneration running) {
+            RunningGeneration before = serving;
             step = presentStep();
-            synchronized (counted) {
+            synchronized (retiredCounters) {
                 if (before != null) {
                     before.engine()
                             .counters()
-                            .forEach((name, count) -> counted.merge(name, count, Long::sum));
+                            .forEach(
+                                    (name, count) -> retiredCounters.merge(name, count, Long::sum));
                 }
-                serving = stage;
+                serving = running;
             }
             if (before != null) {
-                say(EngineEvent.Kind.PROTOCOL, "served by " + stage.generation());
-                exchange.announce(stage.generation());
-                changes.begun(stage.generation());
+                publishEvent(EngineEvent.Kind.PROTOCOL, "served by " + running.generation());
+                exchange.announce(running.generation());
+                changes.begun(running.generation());
             }
         }
 
         @Override
         public void reopened(GenerationMachine.Closing closing, String reason) {
-            say(EngineEvent.Kind.PROTOCOL, "keeps its engine: " + reason);
+            publishEvent(EngineEvent.Kind.PROTOCOL, "keeps its engine: " + reason);
             changes.calledOff(closing, reason);
         }
 
@@ -473,14 +487,14 @@ public final class SwitchableEngine implements ConsensusEngine {
 
         @Override
         public void tell(String what) {
-            say(EngineEvent.Kind.PROTOCOL, what);
+            publishEvent(EngineEvent.Kind.PROTOCOL, what);
         }
 
         @Override
         public void failed(ConsensusError why) {
-            LOG.error("node {} stops: {}", site.context().self(), why.message());
+            LOG.error("node {} stops: {}", factory.context().self(), why.message());
             failure = why;
-            say(EngineEvent.Kind.FAILED, why.message());
+            publishEvent(EngineEvent.Kind.FAILED, why.message());
             changes.close("the node stopped: " + why.message());
             lanes.background(succession::close);
         }

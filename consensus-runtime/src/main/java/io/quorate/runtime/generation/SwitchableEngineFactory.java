@@ -12,19 +12,19 @@ import io.quorate.api.StorageProvider;
 import java.util.Map;
 
 /**
- * Gives a {@link Replica} a {@link SwitchableEngine}. The builder names the engine that the group
- * began with, also after changes and on nodes that join later.
+ * Makes a {@link Replica} use a {@link SwitchableEngine}. The replica's builder must name the
+ * engine of the first generation, even after changes and on nodes that join later.
  */
 public final class SwitchableEngineFactory implements EngineFactory {
 
     private final Engines engines;
 
-    /** For all engines on the class path, with their default settings. */
+    /** Allows all engines on the class path, with their default settings. */
     public SwitchableEngineFactory() {
         this(Engines.onClassPath(name -> Map.of()));
     }
 
-    /** For these engines, with this node's settings for them. */
+    /** Allows the given engines, with this node's settings for them. */
     public SwitchableEngineFactory(Engines engines) {
         this.engines = engines;
     }

@@ -1,6 +1,7 @@
 /**
- * Changes the engine of a running group: a chain of generations, each served by an engine of its
- * own. Written on the API alone, so it works with every engine that can begin behind a position.
+ * Changes the engine of a running group. The group's history is a chain of generations, each served
+ * by one engine. The package uses only the public engine API, so it works with every engine that
+ * can start from an existing state at a given position.
  */
 @NullMarked
 package io.quorate.runtime.generation;

@@ -4,17 +4,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Spaces the batches of a state machine for whose results nobody waits. A batch has a fixed cost,
- * which a follower would otherwise pay for each single write, while the next write needs the
- * processor. Used on the loop lane.
+ * Delays apply batches that no caller is waiting for, so that they grow larger. Each batch has a
+ * fixed cost. Without the delay, a follower would pay it for every write, just when the next write
+ * needs the CPU. Used on the loop lane.
  *
- * <p>Invariant: a batch is held for at most {@link #GAP_NANOS}, and not at all after a pause.
+ * <p>Invariant: a batch is delayed by at most {@link #GAP_NANOS}, and not at all after an idle
+ * period.
  */
 final class ApplyPace {
 
     static final long GAP_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
-    /** A batch of this size gains nothing from waiting. */
+    /** A batch with this many decisions is large enough to be applied at once. */
     static final int FULL_DECISIONS = 256;
 
     static final long FULL_BYTES = 64 << 10;
@@ -23,7 +24,7 @@ final class ApplyPace {
     private final Consumer<Runnable> onLoop;
     private long nextNanos;
 
-    /** Whether there is a timer. */
+    /** Whether a wake-up timer is pending. */
     private boolean armed;
 
     /**
@@ -35,7 +36,10 @@ final class ApplyPace {
         this.nextNanos = lanes.nanoTime();
     }
 
-    /** Whether a batch of this size is to wait. The loop lane is then woken in time. */
+    /**
+     * Whether a batch of this size should be delayed. If so, a timer wakes the loop lane when the
+     * delay is over.
+     */
     boolean holds(int decisions, long bytes) {
         long left = nextNanos - lanes.nanoTime();
         if (left <= 0) {

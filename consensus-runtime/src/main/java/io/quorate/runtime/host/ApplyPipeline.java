@@ -15,10 +15,10 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes decided positions to their results. Positions that are decided while the state machine
- * applies one batch form the next batch.
+ * Applies decided commands to the state machine, and completes their proposals with the results.
+ * Commands that are decided while one batch is being applied form the next batch.
  *
- * <p>Invariant: positions enter without a gap, and the state machine gets each at most once.
+ * <p>Invariant: positions are added without gaps, and the state machine receives each at most once.
  */
 final class ApplyPipeline {
 
@@ -26,7 +26,8 @@ final class ApplyPipeline {
     private static final long BATCH_BYTES_MAX = 4 << 20;
 
     /**
-     * The most results in one burst. The next ones are reported while these are being processed.
+     * The maximum number of results in one {@link Burst}, so that other threads can process them
+     * while the remaining results are reported.
      */
     private static final int BURST_RESULTS_MAX = 256;
 
@@ -40,7 +41,7 @@ final class ApplyPipeline {
     private final LongConsumer onApplied;
     private final Consumer<ConsensusError> onFailure;
 
-    // The loop lane's.
+    // The following fields are used only on the loop lane.
     private final ArrayDeque<Item> queue = new ArrayDeque<>();
     private long queuedBytes;
     private long decided;
@@ -48,13 +49,14 @@ final class ApplyPipeline {
     private long applied;
     private boolean busy;
 
-    /** The apply lane's: the newest position that the state machine was given. */
+    /** The highest position passed to the state machine. Apply lane only. */
     private long given;
 
     /**
-     * @param onApplied hears on the apply lane up to which position all is applied, after the
+     * @param onApplied receives, on the apply lane, the last position of each batch after its
      *     results were reported
-     * @param onFailure hears on the apply lane why it stopped for good: no batch follows then
+     * @param onFailure receives, on the apply lane, the error that stopped the pipeline; no batch
+     *     follows
      */
     ApplyPipeline(
             StateMachine stateMachine,
@@ -70,8 +72,8 @@ final class ApplyPipeline {
     }
 
     /**
-     * Everything up to {@code position} is in the state machine. Call this before all other
-     * methods.
+     * Sets the position that the state machine has already applied. Call it before any other
+     * method.
      */
     void startAt(long position) {
         decided = position;
@@ -79,7 +81,7 @@ final class ApplyPipeline {
         applied = position;
     }
 
-    /** The newest position that is decided, with all before it. */
+    /** The highest position up to which all positions are decided. */
     long decided() {
         return decided;
     }
@@ -96,7 +98,7 @@ final class ApplyPipeline {
             @Nullable PendingProposal proposal) {
         Invariant.check(
                 position == decided + 1,
-                "position %d enters the pipeline behind position %d",
+                "position %d enters the pipeline after position %d",
                 position,
                 decided);
         decided = position;
@@ -107,9 +109,10 @@ final class ApplyPipeline {
     }
 
     /**
-     * Hands the next batch over, if the state machine is free.
+     * Submits the next batch to the apply lane, unless a batch is still being applied.
      *
-     * @param isAwaited whether somebody may wait for it; if not, it keeps the {@link ApplyPace}
+     * @param isAwaited whether a caller may be waiting for the batch; if not, {@link ApplyPace} may
+     *     delay it
      */
     void advance(boolean isAwaited) {
         if (busy
@@ -143,10 +146,10 @@ final class ApplyPipeline {
     }
 
     /**
-     * On the loop lane, after {@code onApplied}: the state machine is free again.
+     * Marks the running batch as finished. Called on the loop lane after {@code onApplied}.
      *
-     * @return whether the position has advanced: a newer snapshot may have been installed in the
-     *     meantime
+     * @return whether the applied position has advanced; false if a newer snapshot was installed in
+     *     the meantime
      */
     boolean batchDone(long upTo) {
         Invariant.check(
@@ -155,17 +158,20 @@ final class ApplyPipeline {
                 upTo,
                 handedOver);
         busy = false;
-        boolean news = upTo > applied;
+        boolean hasAdvanced = upTo > applied;
         applied = Math.max(applied, upTo);
-        return news;
+        return hasAdvanced;
     }
 
-    /** On the loop lane: a snapshot has put the state machine at {@code position}. */
+    /** Records that a snapshot has moved the state machine to {@code position}. Loop lane only. */
     void restoredTo(long position) {
         applied = Math.max(applied, position);
     }
 
-    /** On the loop lane: continues after a snapshot, in the order of decisions. */
+    /**
+     * Drops the queued decisions that an installed snapshot covers, and continues after it. Called
+     * on the loop lane, in order with {@link #add}.
+     */
     void jumpTo(long position) {
         Invariant.check(
                 position <= applied,
@@ -206,7 +212,7 @@ final class ApplyPipeline {
                         : new ConsensusError.ApplyFailed(position, failure.toString()));
     }
 
-    /** Applies the items that no newly installed snapshot contains. */
+    /** Applies the items, skipping those that a newly installed snapshot already contains. */
     private void applyNew(List<Item> items) {
         long contained = stateMachine.lastApplied();
         Invariant.check(
@@ -235,14 +241,14 @@ final class ApplyPipeline {
         List<Bytes> results = stateMachine.apply(decisions);
         Invariant.check(
                 results.size() == decisions.size(),
-                "the state machine gave %d results for %d decisions",
+                "the state machine returned %d results for %d decisions",
                 results.size(),
                 decisions.size());
         given = decisions.get(decisions.size() - 1).position();
         long contained = stateMachine.lastApplied();
         Invariant.check(
                 contained >= given,
-                "the state machine has applied position %d, and says that it is at %d",
+                "the state machine has applied position %d, but reports position %d",
                 given,
                 contained);
         for (int from = 0; from < results.size(); from += BURST_RESULTS_MAX) {

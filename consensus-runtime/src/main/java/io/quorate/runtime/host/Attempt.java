@@ -4,17 +4,16 @@ import java.io.IOException;
 import java.util.function.Consumer;
 
 /**
- * A task on a lane whose failure must be noticed.
+ * Runs a task on a lane, and reports its failure to a callback.
  *
- * <p>It handles everything that code can throw, except errors that end the thread on purpose. A
- * simulated crash is such an error: after a crash nothing may happen, not even the handling of a
- * failure.
+ * <p>It catches everything except errors that are meant to kill the thread. The simulator's crash
+ * is such an error: after a crash no code may run, not even a failure handler.
  */
 final class Attempt {
 
     private Attempt() {}
 
-    /** The task. */
+    /** A task that may fail with an I/O error. */
     interface Action {
         void run() throws IOException;
     }
@@ -22,8 +21,8 @@ final class Attempt {
     /**
      * Runs {@code action}.
      *
-     * @param onFailure receives its exception
-     * @return whether it succeeded
+     * @param onFailure receives the exception if the action fails
+     * @return whether the action succeeded
      */
     static boolean run(Action action, Consumer<Throwable> onFailure) {
         try {

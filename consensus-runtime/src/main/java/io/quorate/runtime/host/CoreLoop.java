@@ -24,11 +24,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A core on its loop lane, with all that it needs around it.
+ * The event loop of a replica. It feeds inputs to the core in batches, and executes the core's
+ * effects.
  *
- * <p>The work of a batch is done item by item, most of it steps of the core, and after the last one
- * the effects of all take place together: records go to the log, messages to the outbox, decisions
- * to the state machine. When a step fails, nothing of its batch takes place.
+ * <p>The items of a batch run one by one; most are steps of the core. After the last item, the
+ * effects of all steps are executed together: records go to the log, messages to the outbox, and
+ * decisions to the state machine. If a step fails, no effect of its batch is executed.
  *
  * @param <M> the core's messages
  */
@@ -36,11 +37,14 @@ final class CoreLoop<M> implements Loop<M> {
 
     private static final Logger LOG = LoggerFactory.getLogger(CoreLoop.class);
 
-    /** The largest message or command that a thread of a network works on itself. */
+    /**
+     * The largest message or command that the delivering thread processes itself. Larger ones are
+     * handed to the loop lane's thread, so that they do not hold up network I/O.
+     */
     private static final int SMALL_BYTES = 16 << 10;
 
-    /** More than any core waits for a leader. */
-    private static final int TICKS_MISSED_MAX = 1 << 14;
+    /** The limit for {@link #fastForwardToElection}; longer than any election timeout. */
+    private static final int FAST_FORWARD_TICKS_MAX = 1 << 14;
 
     private final EngineContext context;
     private final Lanes lanes;
@@ -50,7 +54,7 @@ final class CoreLoop<M> implements Loop<M> {
 
     private final EffectBatch<M> effects = new EffectBatch<>();
     private final Ticks ticks;
-    private final Introductions introductions;
+    private final BootHandshake handshake;
     private final Outbox<M> outbox;
     private final HostedLog<M> log;
     private final ApplyPipeline pipeline;
@@ -58,14 +62,14 @@ final class CoreLoop<M> implements Loop<M> {
     private final Snapshots<M> snapshots;
     private final StatusBoard board;
 
-    /** How many items of the present batch were begun. */
+    /** How many items of the current batch have been started. */
     private int begun;
 
-    /** Whether another core has sent a message. */
-    private boolean hasHeard;
+    /** Whether the core has received any message from a peer's core. */
+    private boolean hasReceivedMessage;
 
-    /** Whether time is to pass at once until the core misses a leader. */
-    private boolean campaigns;
+    /** Whether {@link #campaign} was called, and the election could not be started yet. */
+    private boolean campaignRequested;
 
     CoreLoop(
             EngineSpec<M> spec,
@@ -81,8 +85,9 @@ final class CoreLoop<M> implements Loop<M> {
         this.counters = counters;
         this.mailbox = new Mailbox<>(lanes, this::work);
         this.ticks = new Ticks(lanes, spec.tick().toNanos(), () -> putAndWork(() -> {}));
-        this.introductions = new Introductions(context, lanes, counters, this, this::tellPeople);
-        this.outbox = new Outbox<>(context, spec.codec(), counters, introductions);
+        this.handshake =
+                new BootHandshake(context, lanes, counters, this, this::publishOperatorEvent);
+        this.outbox = new Outbox<>(context, spec.codec(), counters, handshake);
         this.log = new HostedLog<>(log, lanes, counters, this);
         this.pipeline =
                 new ApplyPipeline(
@@ -108,13 +113,13 @@ final class CoreLoop<M> implements Loop<M> {
                         listener);
     }
 
-    // ---- life ----
+    // ---- lifecycle ----
 
-    /** Rebuilds the core from storage, and begins. Until then the mailbox only gathers. */
+    /** Rebuilds the core from storage, and starts it. Until then, the mailbox only queues work. */
     void recover() {
         snapshots.recover();
         log.replay(core::replay);
-        introductions.begin(log.lastLsn());
+        handshake.begin(log.lastLsn());
         long applied = context.stateMachine().lastApplied();
         Invariant.check(
                 applied >= snapshots.position(),
@@ -134,20 +139,20 @@ final class CoreLoop<M> implements Loop<M> {
         mailbox.open();
     }
 
-    /** Makes slow tasks end soon. Any thread. */
+    /** Cancels slow tasks, such as writing a snapshot. May be called on any thread. */
     void stop() {
         snapshots.stop();
     }
 
-    /** After the lanes have ended: completes all open requests. */
+    /** Fails all open requests. Call it after the lanes are closed. */
     void close() {
         List<Work> left = mailbox.close();
         if (board.isRunning()) {
-            board.tell(EngineEvent.Kind.CLOSED, pipeline.decided(), "closed");
+            board.publish(EngineEvent.Kind.CLOSED, pipeline.decided(), "closed");
         }
         board.closed();
         left.forEach(this::refuse);
-        endAll(new ConsensusError.Closed(), "the node was closed");
+        failRequests(new ConsensusError.Closed(), "the node was closed");
         snapshots.close();
     }
 
@@ -178,7 +183,7 @@ final class CoreLoop<M> implements Loop<M> {
     }
 
     void campaign() {
-        onLoop(() -> campaigns = true);
+        onLoop(() -> campaignRequested = true);
     }
 
     void takeSnapshot(CompletableFuture<Long> outcome) {
@@ -186,17 +191,17 @@ final class CoreLoop<M> implements Loop<M> {
     }
 
     /**
-     * A message of another core.
+     * Queues a message from a peer's core.
      *
-     * @param bytes its size
-     * @param taken makes room for further messages
+     * @param bytes the encoded size of the message
+     * @param taken runs when the message is dequeued, to free its share of the receive limit
      */
     void received(NodeId from, M message, int bytes, Runnable taken) {
         Work.Notice work =
                 () -> {
                     taken.run();
                     counters.add(Count.MESSAGES_RECEIVED);
-                    hasHeard = true;
+                    hasReceivedMessage = true;
                     step(new Input.Received<>(from, message));
                 };
         if (bytes <= SMALL_BYTES) {
@@ -207,22 +212,23 @@ final class CoreLoop<M> implements Loop<M> {
     }
 
     /**
-     * A message of another host.
+     * Queues a message from a peer's host, about snapshots or boots.
      *
-     * @param taken makes room for further messages
+     * @param taken runs when the message is dequeued, to free its share of the receive limit
      */
     void received(Envelope envelope, Runnable taken) {
         Work.Notice work =
                 () -> {
                     taken.run();
                     counters.add(Count.MESSAGES_RECEIVED);
-                    take(envelope);
+                    handleHostMessage(envelope);
                 };
         put(work);
     }
 
     /**
-     * The log is durable up to {@code lsn}. Its thread works here only if it has nothing to sync.
+     * Reports that the log is durable up to {@code lsn}. The log's thread runs the batch itself
+     * only if it has no more records to sync.
      */
     void logDurable(long lsn) {
         Work.Notice work = () -> synced(lsn);
@@ -233,7 +239,7 @@ final class CoreLoop<M> implements Loop<M> {
         }
     }
 
-    /** The log has stopped for good. */
+    /** Reports that the log has failed permanently. */
     void logFailed(ConsensusError error) {
         onLoop(() -> stopFor(error.asException()));
     }
@@ -244,14 +250,17 @@ final class CoreLoop<M> implements Loop<M> {
         put(work);
     }
 
-    /** Gives the loop lane something to do. */
+    /** Queues work for the loop lane, or refuses it if the replica is closed. */
     private void put(Work work) {
         if (!mailbox.put(work)) {
             refuse(work);
         }
     }
 
-    /** As {@link #put}, and does it at once if no thread works. Only for short work. */
+    /**
+     * Like {@link #put}, but runs the batch on the calling thread if the loop is idle. Only for
+     * short work.
+     */
     private void putAndWork(Work.Notice work) {
         if (!mailbox.putAndWork(work)) {
             refuse(work);
@@ -267,16 +276,16 @@ final class CoreLoop<M> implements Loop<M> {
     private void work(List<Work> batch) {
         begun = 0;
         Attempt.run(
-                () -> takeAll(batch),
+                () -> runBatch(batch),
                 failure -> {
                     stopFor(failure);
                     batch.subList(begun, batch.size()).forEach(this::refuse);
                 });
     }
 
-    private void takeAll(List<Work> batch) {
+    private void runBatch(List<Work> batch) {
         effects.reset(log.lastLsn(), pipeline.decided());
-        passTime();
+        deliverTicks();
         for (Work work : batch) {
             begun++;
             if (board.isRunning()) {
@@ -318,27 +327,27 @@ final class CoreLoop<M> implements Loop<M> {
         pipeline.advance(board.core().leading() || !requests.isEmpty());
     }
 
-    private void take(Envelope envelope) {
+    private void handleHostMessage(Envelope envelope) {
         NodeId from = envelope.from();
-        Runnable asked;
+        Runnable handler;
         try {
-            asked =
+            handler =
                     envelope.kind() >= HostMessages.INTRODUCTION
-                            ? introductions.read(from, envelope.kind(), envelope.payload())
+                            ? handshake.read(from, envelope.kind(), envelope.payload())
                             : snapshots.read(from, envelope.kind(), envelope.payload());
         } catch (IllegalArgumentException e) {
             LOG.warn("node {} sent an invalid message: {}", from, e.getMessage());
             return;
         }
-        asked.run();
+        handler.run();
         outbox.introduced();
-        if (campaigns) {
-            missLeader();
+        if (campaignRequested) {
+            fastForwardToElection();
         }
     }
 
-    /** Gives the core the ticks until now. */
-    private void passTime() {
+    /** Delivers the ticks that are due to the core, and expires timeouts. */
+    private void deliverTicks() {
         long due = board.isRunning() ? ticks.due() : 0;
         if (due == 0) {
             return;
@@ -347,27 +356,28 @@ final class CoreLoop<M> implements Loop<M> {
         snapshots.onTick(lanes.nanoTime());
         for (long i = 0; i < due; i++) {
             requests.ticked();
-            introductions.onTick(board.core().membership().members(), log.durableLsn());
+            handshake.onTick(board.core().membership().members(), log.durableLsn());
             step(new Input.Tick<>());
         }
-        if (campaigns) {
-            missLeader();
+        if (campaignRequested) {
+            fastForwardToElection();
         }
-        board.outdate();
+        board.invalidate();
     }
 
     /**
-     * Lets the time pass in which a core would wait for a leader. That is safe only before it has
-     * heard of any: later, others may rely on how long it keeps a promise.
+     * Delivers ticks without waiting, until the core starts an election. This is safe only before
+     * the core has received any message, because afterwards a leader's lease may rely on its
+     * election timeout.
      */
-    private void missLeader() {
-        boolean isKnown = introductions.isKnownToMost(board.core().membership().voters().size());
-        campaigns = !hasHeard && !isKnown;
-        if (hasHeard || !isKnown) {
+    private void fastForwardToElection() {
+        boolean isKnown = handshake.isKnownToMajority(board.core().membership().voters().size());
+        campaignRequested = !hasReceivedMessage && !isKnown;
+        if (hasReceivedMessage || !isKnown) {
             return;
         }
         int sent = effects.outgoing.size();
-        for (int i = 0; i < TICKS_MISSED_MAX; i++) {
+        for (int i = 0; i < FAST_FORWARD_TICKS_MAX; i++) {
             if (effects.outgoing.size() > sent || core.status().leading()) {
                 return;
             }
@@ -377,13 +387,13 @@ final class CoreLoop<M> implements Loop<M> {
     }
 
     private long quietTicks() {
-        return requests.isEmpty() ? Math.min(core.quietTicks(), introductions.quietTicks()) : 0;
+        return requests.isEmpty() ? Math.min(core.quietTicks(), handshake.quietTicks()) : 0;
     }
 
     /**
-     * Carries out the effects of the batch. The order matters: leases end before a message can make
-     * another node lead, records are in the log before messages wait for them, and decisions reach
-     * the pipeline before it is asked for the next batch.
+     * Executes the effects of the batch. The order matters: leases are revoked before a message can
+     * make another node leader, records are appended before messages wait for them, and decisions
+     * reach the pipeline before it starts the next batch.
      */
     private void flush() {
         counters.add(Count.BATCHES);
@@ -395,17 +405,17 @@ final class CoreLoop<M> implements Loop<M> {
         if (effects.membership != null) {
             context.transport().updatePeers(effects.membership.members());
         }
-        requests.answer(effects.answers, effects.leasesEnd);
+        requests.execute(effects.requestEffects, effects.leasesEnd);
         effects.loads.forEach(log::load);
         snapshots.flush(log.bytes());
         log.release(effects.releaseBelow);
         advancePipeline();
-        board.refresh(!effects.told.isEmpty());
-        board.tellAll(effects.told);
+        board.refresh(!effects.events.isEmpty());
+        board.publishAll(effects.events);
         effects.reset(log.lastLsn(), pipeline.decided());
     }
 
-    // ---- the end ----
+    // ---- stopping ----
 
     @Override
     public void stopFor(Throwable cause) {
@@ -420,18 +430,18 @@ final class CoreLoop<M> implements Loop<M> {
         board.failed(error);
         outbox.clear();
         effects.reset(log.lastLsn(), pipeline.decided());
-        endAll(error, error.message());
-        board.tell(EngineEvent.Kind.FAILED, pipeline.decided(), error.message());
+        failRequests(error, error.message());
+        board.publish(EngineEvent.Kind.FAILED, pipeline.decided(), error.message());
     }
 
-    private void endAll(ConsensusError refusal, String reason) {
+    private void failRequests(ConsensusError refusal, String reason) {
         requests.close(refusal, new ConsensusError.LeadershipLost(reason));
         snapshots.refuseAll(refusal);
     }
 
     // ---- status, for any thread ----
 
-    private void tellPeople(String what) {
+    private void publishOperatorEvent(String what) {
         effects.event(EngineEvent.Kind.PROTOCOL, board.core().decided(), what);
     }
 
@@ -444,9 +454,9 @@ final class CoreLoop<M> implements Loop<M> {
     }
 
     String explain() {
-        String complaint = introductions.complaint();
-        return complaint == null || !board.isRunning()
+        String peerDataLoss = handshake.peerDataLoss();
+        return peerDataLoss == null || !board.isRunning()
                 ? board.explain()
-                : board.explain() + "; " + complaint;
+                : board.explain() + "; " + peerDataLoss;
     }
 }

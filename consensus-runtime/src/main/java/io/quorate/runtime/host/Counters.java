@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
-/** Counts the work of a replica. Any thread may use it. */
+/** The counters of a replica. Thread-safe. */
 final class Counters {
 
     /** The counters. There is also one for each kind of event. */
@@ -22,9 +22,9 @@ final class Counters {
         MESSAGE_BYTES_SENT,
         MESSAGES_RECEIVED,
         MESSAGES_DROPPED,
-        /** Messages for peers that do not know this life of the node. */
+        /** Messages held back because the peer has not acknowledged this node's current boot. */
         MESSAGES_WITHHELD,
-        /** Peers that have confirmed that they know this life. */
+        /** Peers that have acknowledged this node's current boot. */
         INTRODUCTIONS,
         RECORDS_APPENDED,
         RECORD_BYTES_APPENDED,

@@ -12,16 +12,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The effects that the steps of one batch request. They are carried out only after all steps, so a
- * core that requests something impossible is stopped here, before anything is stored or sent.
+ * Collects the effects of the steps of one batch. They are executed only after all steps, so a core
+ * that requests an impossible effect is stopped here, before anything is stored or sent.
  *
- * <p>Invariant: all parts keep the order in which the core named them.
+ * <p>Invariant: each list keeps the order in which the core emitted the effects.
  *
  * @param <M> the core's messages
  */
 final class EffectBatch<M> implements Effects<M> {
 
-    /** A message, and the record that must be durable before it leaves; 0 if none must. */
+    /**
+     * A message, and the LSN up to which the log must be durable before it is sent; 0 to send it at
+     * once.
+     */
     record Outgoing<M>(NodeId to, M message, long afterLsn) {}
 
     /** Records to read. */
@@ -31,39 +34,39 @@ final class EffectBatch<M> implements Effects<M> {
     record SnapshotOffer<M>(NodeId to, M message) {}
 
     /** An event to report. */
-    record Told(EngineEvent.Kind kind, long position, String detail) {}
+    record Event(EngineEvent.Kind kind, long position, String detail) {}
 
     final List<Bytes> records = new ArrayList<>();
     final List<Outgoing<M>> outgoing = new ArrayList<>();
-    final List<Answer> answers = new ArrayList<>();
+    final List<RequestEffect> requestEffects = new ArrayList<>();
     final List<Load> loads = new ArrayList<>();
     final List<SnapshotOffer<M>> offers = new ArrayList<>();
-    final List<Told> told = new ArrayList<>();
+    final List<Event> events = new ArrayList<>();
     @Nullable Membership membership;
     long releaseBelow;
     boolean leasesEnd;
     boolean snapshotWanted;
     private boolean offerAccepted;
 
-    /** Whether the present step is about an offered snapshot. */
+    /** Whether the current step handles an {@code Input.SnapshotOffered}. */
     private boolean offering;
 
     private long lastLsn;
     private long decided;
 
     /**
-     * Empties the batch.
+     * Clears the batch.
      *
-     * @param lastLsnOfLog the next record gets the LSN behind it
-     * @param decidedBefore the next decision is about the position behind it
+     * @param lastLsnOfLog the last LSN in the log; the next record follows it
+     * @param decidedBefore the highest decided position; the next decision follows it
      */
     void reset(long lastLsnOfLog, long decidedBefore) {
         records.clear();
         outgoing.clear();
-        answers.clear();
+        requestEffects.clear();
         loads.clear();
         offers.clear();
-        told.clear();
+        events.clear();
         membership = null;
         releaseBelow = 0;
         leasesEnd = false;
@@ -97,27 +100,26 @@ final class EffectBatch<M> implements Effects<M> {
 
     @Override
     public void assign(long id, long position, long epoch) {
-        // The position may be decided already: a leader may learn late that another one has led
-        // since.
-        answers.add(new Answer.Assigned(id, position, epoch));
+        // The position may already be decided: a deposed leader may learn of its successor late.
+        requestEffects.add(new RequestEffect.Assigned(id, position, epoch));
     }
 
     @Override
     public void decide(long position, long epoch, Bytes command) {
         decideNext(position);
-        answers.add(new Answer.Decided(position, epoch, command));
+        requestEffects.add(new RequestEffect.Decided(position, epoch, command));
     }
 
     @Override
     public void decideInternal(long position, long epoch) {
         decideNext(position);
-        answers.add(new Answer.Decided(position, epoch, null));
+        requestEffects.add(new RequestEffect.Decided(position, epoch, null));
     }
 
     private void decideNext(long position) {
         Invariant.check(
                 position == decided + 1,
-                "position %d is decided behind position %d",
+                "position %d is decided after position %d",
                 position,
                 decided);
         decided = position;
@@ -126,37 +128,37 @@ final class EffectBatch<M> implements Effects<M> {
     /** A snapshot was installed: everything up to {@code position} is decided and applied. */
     void jumpTo(long position) {
         decided = Math.max(decided, position);
-        answers.add(new Answer.Jumped(position));
+        requestEffects.add(new RequestEffect.Jumped(position));
     }
 
     @Override
     public void abandonProposals(ConsensusError why) {
-        answers.add(new Answer.Abandoned(why));
+        requestEffects.add(new RequestEffect.Abandoned(why));
     }
 
     @Override
     public void refuse(long id, ConsensusError why) {
-        answers.add(new Answer.Refused(id, why));
+        requestEffects.add(new RequestEffect.Refused(id, why));
     }
 
     @Override
     public void giveUp(long id, ConsensusError why) {
-        answers.add(new Answer.GivenUp(id, why));
+        requestEffects.add(new RequestEffect.Aborted(id, why));
     }
 
     @Override
     public void complete(long id) {
-        answers.add(new Answer.Completed(id));
+        requestEffects.add(new RequestEffect.Completed(id));
     }
 
     @Override
     public void releaseRead(long id, long position) {
-        answers.add(new Answer.ReadReleased(id, position));
+        requestEffects.add(new RequestEffect.ReadReleased(id, position));
     }
 
     @Override
     public void releaseLeasedRead(long id, long position, long tick, long nanos) {
-        answers.add(new Answer.LeasedReadReleased(id, position, tick, nanos));
+        requestEffects.add(new RequestEffect.LeasedReadReleased(id, position, tick, nanos));
     }
 
     @Override
@@ -201,16 +203,16 @@ final class EffectBatch<M> implements Effects<M> {
         offerAccepted = true;
     }
 
-    /** The next step is about an offered snapshot. */
+    /** Allows {@link #acceptSnapshot} in the next step. */
     void beginOffer() {
         offering = true;
         offerAccepted = false;
     }
 
     /**
-     * That step is over.
+     * Called after the step that handled the offer.
      *
-     * @return whether the core accepts the snapshot
+     * @return whether the core accepted the snapshot
      */
     boolean endOffer() {
         offering = false;
@@ -218,17 +220,17 @@ final class EffectBatch<M> implements Effects<M> {
     }
 
     @Override
-    public void membership(Membership inForce) {
-        membership = inForce;
+    public void membership(Membership inEffect) {
+        membership = inEffect;
     }
 
     @Override
     public void event(EngineEvent.Kind kind, long position, String detail) {
-        told.add(new Told(kind, position, detail));
+        events.add(new Event(kind, position, detail));
     }
 
-    /** An event that comes before those of the core. */
+    /** Adds an event in front of the core's events. */
     void startsWith(EngineEvent.Kind kind, long position, String detail) {
-        told.add(0, new Told(kind, position, detail));
+        events.add(0, new Event(kind, position, detail));
     }
 }

@@ -2,17 +2,17 @@ package io.quorate.runtime.host;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.SnapshotInfo;
-import io.quorate.runtime.host.Acquaintances.Life;
+import io.quorate.runtime.host.KnownBoots.Boot;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.UUID;
 import java.util.zip.CRC32C;
 
 /**
- * The messages between hosts: the kinds of envelopes, and the bytes of the messages that transfer a
- * snapshot and introduce a node. Numbers are big-endian.
+ * The wire format of the messages between hosts: the envelope kinds, and the payloads of snapshot
+ * transfers and of the {@link BootHandshake}. Numbers are big-endian.
  *
- * <p>The receiver of a snapshot requests one window of chunks after the other, so it sets the pace,
+ * <p>The receiver of a snapshot requests one window of chunks at a time, so it controls the pace,
  * and requests lost chunks again.
  */
 final class HostMessages {
@@ -20,59 +20,65 @@ final class HostMessages {
     /** A message of the core. */
     static final int MESSAGE = 0;
 
-    /** "I have this snapshot for you." */
+    /** Offers a snapshot. */
     static final int OFFER = 1;
 
-    /** "Send me a window from this offset on." */
+    /** Requests a window of chunks, starting at an offset. */
     static final int FETCH = 2;
 
-    /** A piece of it. */
+    /** A chunk of a snapshot. */
     static final int CHUNK = 3;
 
-    /** "I have all of it, and it is in force." */
+    /** Confirms that the snapshot was received and installed. */
     static final int RECEIVED = 4;
 
-    /** "I do not want it, or cannot take it." */
+    /** Declines an offered snapshot, or aborts its transfer. */
     static final int DECLINED = 5;
 
-    /** "I am in this life." */
+    /** Announces the sender's current boot. */
     static final int INTRODUCTION = 6;
 
-    /** "I know this life of yours." */
-    static final int RECALL = 7;
-
-    /** "I do not remember the life that you know, and have stopped." */
-    static final int FORGOTTEN = 8;
+    /** Responds to an introduction with the receiver's latest boot that the sender has stored. */
+    static final int INTRODUCTION_ACK = 7;
 
     /**
-     * A node introduces itself.
-     *
-     * @param life the life it is in
-     * @param continued the opening of the older life that the receiver knows: continued by this
-     *     one, or not remembered; zero if the receiver has named none
+     * Reports that the sender has lost data of the boot that the receiver remembers, and has
+     * stopped.
      */
-    record Introduction(Life life, UUID continued) {}
+    static final int DATA_LOST = 8;
 
     /**
-     * Tells the receiver which of its lives the sender knows.
+     * Announces a node's boot to a peer.
      *
-     * @param asked the opening of the life that has introduced itself
-     * @param known the life that the sender remembers durably
+     * @param boot the sender's current boot
+     * @param continued the ID of the earlier boot that the receiver remembers; zero if the receiver
+     *     has not named one. In {@link #INTRODUCTION}, the sender confirms that it has all data of
+     *     that boot; in {@link #DATA_LOST}, that it does not
      */
-    record Recall(UUID asked, Life known) {}
+    record Introduction(Boot boot, UUID continued) {}
 
-    /** An offer, with the core's own announcement. */
+    /**
+     * The response to an {@link Introduction}.
+     *
+     * @param asked the ID of the boot that was introduced
+     * @param known the introducing node's latest boot that the responder has durably stored
+     */
+    record IntroductionAck(UUID asked, Boot known) {}
+
+    /**
+     * An offered snapshot, with the encoded message that the core passed to {@code sendSnapshot}.
+     */
     record Offer(SnapshotInfo snapshot, Bytes announcement) {}
 
-    /** A request for more. */
+    /** Requests the window at {@code offset} of the snapshot at {@code position}. */
     record Fetch(long position, long offset) {}
 
-    /** Some of the bytes, whose checksum was right. */
+    /** A chunk of a snapshot. On the wire it carries a checksum, which decoding verifies. */
     record Chunk(long position, long offset, Bytes bytes) {}
 
     static final int CHUNK_OVERHEAD_BYTES = 20;
 
-    private static final int INTRODUCTION_BYTES = Life.BYTES + 2 * Long.BYTES;
+    private static final int INTRODUCTION_BYTES = Boot.BYTES + 2 * Long.BYTES;
 
     private HostMessages() {}
 
@@ -99,7 +105,7 @@ final class HostMessages {
             checkEnd(in);
             return new Offer(new SnapshotInfo(position, header, size, crc32c), announcement);
         } catch (BufferUnderflowException e) {
-            throw new IllegalArgumentException("a snapshot's offer is cut short", e);
+            throw new IllegalArgumentException("a snapshot's offer is truncated", e);
         }
     }
 
@@ -126,7 +132,7 @@ final class HostMessages {
 
     static Chunk readChunk(Bytes bytes) {
         if (bytes.size() <= CHUNK_OVERHEAD_BYTES) {
-            throw new IllegalArgumentException("a chunk is cut short");
+            throw new IllegalArgumentException("a chunk is truncated");
         }
         ByteBuffer in = bytes.asByteBuffer();
         long position = in.getLong();
@@ -141,8 +147,8 @@ final class HostMessages {
 
     static Bytes introduction(Introduction introduction) {
         ByteBuffer out = ByteBuffer.allocate(INTRODUCTION_BYTES);
-        introduction.life().writeTo(out);
-        Acquaintances.write(out, introduction.continued());
+        introduction.boot().writeTo(out);
+        KnownBoots.write(out, introduction.continued());
         return Bytes.wrap(out.array());
     }
 
@@ -151,22 +157,22 @@ final class HostMessages {
             throw new IllegalArgumentException("an introduction of " + bytes.size() + " bytes");
         }
         ByteBuffer in = bytes.asByteBuffer();
-        return new Introduction(Life.readFrom(in), Acquaintances.read(in));
+        return new Introduction(Boot.readFrom(in), KnownBoots.read(in));
     }
 
-    static Bytes recall(Recall recall) {
+    static Bytes ack(IntroductionAck ack) {
         ByteBuffer out = ByteBuffer.allocate(INTRODUCTION_BYTES);
-        Acquaintances.write(out, recall.asked());
-        recall.known().writeTo(out);
+        KnownBoots.write(out, ack.asked());
+        ack.known().writeTo(out);
         return Bytes.wrap(out.array());
     }
 
-    static Recall readRecall(Bytes bytes) {
+    static IntroductionAck readAck(Bytes bytes) {
         if (bytes.size() != INTRODUCTION_BYTES) {
             throw new IllegalArgumentException("a recall of " + bytes.size() + " bytes");
         }
         ByteBuffer in = bytes.asByteBuffer();
-        return new Recall(Acquaintances.read(in), Life.readFrom(in));
+        return new IntroductionAck(KnownBoots.read(in), Boot.readFrom(in));
     }
 
     static Bytes position(long position) {

@@ -10,10 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The log of a replica, as its loop lane uses it.
+ * A replica's log as the loop lane uses it.
  *
- * <p>Invariant: records below a release are removed only when everything that was appended up to
- * that release is durable, since it may repeat the removed content.
+ * <p>Invariant: a released prefix is deleted only after all records appended before the release are
+ * durable, because those records may carry state that the core copied from the prefix.
  *
  * @param <M> the core's messages
  */
@@ -39,14 +39,14 @@ final class HostedLog<M> {
         this.loop = loop;
     }
 
-    /** Reads the records of earlier lives. Called once, before anything else. */
+    /** Replays the records from before the restart. Call it once, before any other method. */
     void replay(RecordVisitor visitor) {
         lastLsn = log.firstLsn() - 1;
         log.replay(
                 (lsn, record) -> {
                     Invariant.check(
                             lsn == lastLsn + 1,
-                            "record %d is replayed behind record %d",
+                            "record %d is replayed after record %d",
                             lsn,
                             lastLsn);
                     lastLsn = lsn;
@@ -74,12 +74,12 @@ final class HostedLog<M> {
         return durableLsn;
     }
 
-    /** How many bytes of records it has taken since its beginning, or found there. */
+    /** The total size of the records replayed or appended since the replica started. */
     long bytes() {
         return bytes;
     }
 
-    /** Whether nothing was appended behind {@code lsn}. Any thread. */
+    /** Whether {@code lsn} is the last appended record. May be called on any thread. */
     boolean endsAt(long lsn) {
         return log.lastLsn() == lsn;
     }
@@ -87,12 +87,13 @@ final class HostedLog<M> {
     /**
      * Appends the records of a batch.
      *
-     * @param expectedLsn the number that the core was given for the last one
+     * @param expectedLsn the LSN that {@code Effects.append} returned to the core for the last
+     *     record
      */
     void append(List<Bytes> records, long expectedLsn) {
         Invariant.check(
                 expectedLsn == lastLsn + records.size(),
-                "%d records behind record %d are to end with record %d",
+                "%d records after record %d are to end with record %d",
                 records.size(),
                 lastLsn,
                 expectedLsn);
@@ -124,26 +125,28 @@ final class HostedLog<M> {
                 lsn,
                 held);
         durableLsn = Math.max(durableLsn, lsn);
-        releaseWhatMayGo();
+        releaseIfDurable();
     }
 
-    /** The core needs no record below {@code lsn} any more; 0 if it says nothing new. */
+    /**
+     * Releases the records below {@code lsn}, once that is safe. An argument of 0 has no effect.
+     */
     void release(long lsn) {
         if (lsn > releaseBelow) {
             releaseBelow = lsn;
             releaseAfter = lastLsn;
-            releaseWhatMayGo();
+            releaseIfDurable();
         }
     }
 
-    private void releaseWhatMayGo() {
+    private void releaseIfDurable() {
         if (releaseBelow > 0 && durableLsn >= releaseAfter) {
             log.release(releaseBelow);
             releaseBelow = 0;
         }
     }
 
-    /** Reads old records on the storage lane, and gives them to the core. */
+    /** Reads old records on the storage lane, and delivers them to the core. */
     void load(EffectBatch.Load load) {
         lanes.storage(
                 () ->

@@ -1,22 +1,25 @@
 package io.quorate.runtime.host;
 
 /**
- * The four threads of a replica, and its clock. On each lane one task runs at a time, in the order
- * of submission. The simulator has lanes in virtual time.
+ * The four serial executors (lanes) of a replica, and its clock. Each lane runs one task at a time,
+ * in submission order. The simulator implements lanes in virtual time.
  */
 public interface Lanes extends AutoCloseable {
 
-    /** Lanes with a thread each, which begin with their first tasks. */
+    /**
+     * Creates lanes with one thread each. A thread starts when its lane receives the first task.
+     */
     static Lanes withThreads(String name) {
         return new ThreadLanes(name);
     }
 
-    /** Runs a task of the core and its tables. It must not block. */
+    /** Runs a task that uses the core or the host's tables. The task must not block. */
     void loop(Runnable task);
 
     /**
-     * As {@link #loop}, at once and on the caller's thread if these lanes allow that. The caller
-     * ensures that until then no other task runs on the loop lane or is submitted to it.
+     * Like {@link #loop}, but runs the task at once on the calling thread if the implementation
+     * supports that. The caller guarantees that no other task runs on the loop lane, or is
+     * submitted to it, in the meantime.
      */
     default void loopHere(Runnable task) {
         loop(task);
@@ -29,8 +32,9 @@ public interface Lanes extends AutoCloseable {
     void apply(Runnable task);
 
     /**
-     * Runs a short task that peers wait for: one that loads old records or writes the note. By
-     * default it shares the background lane, where a large snapshot delays it by minutes.
+     * Runs a short disk task that peers wait for, such as loading old records or writing the
+     * metadata record. By default it shares the background lane, where a large snapshot can delay
+     * it by minutes.
      */
     default void storage(Runnable task) {
         background(task);
@@ -39,10 +43,10 @@ public interface Lanes extends AutoCloseable {
     /** Runs a slow task, such as one that writes or reads a snapshot. */
     void background(Runnable task);
 
-    /** A clock that only goes forward. */
+    /** The time of a monotonic clock, in nanoseconds. */
     long nanoTime();
 
-    /** Finishes running tasks, drops waiting ones, and ends the threads. */
+    /** Waits for running tasks, drops queued tasks, and stops the threads. */
     @Override
     void close();
 }

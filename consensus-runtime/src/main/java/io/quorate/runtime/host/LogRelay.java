@@ -6,15 +6,15 @@ import io.quorate.runtime.Invariant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes the reports of a log to the replica that uses it. The log is opened first, and the replica
- * is created after it.
+ * Forwards a log's callbacks to its {@link CoreLoop}. The indirection is needed because the log is
+ * opened, with its listener, before the loop can be created.
  */
 final class LogRelay implements LogListener {
 
     private volatile @Nullable CoreLoop<?> loop;
     private volatile @Nullable ConsensusError failure;
 
-    /** Connects the replica, and reports a failure that has already happened. */
+    /** Connects the loop, and forwards a failure that the log has already reported. */
     void connect(CoreLoop<?> created) {
         loop = created;
         ConsensusError before = failure;
@@ -25,20 +25,20 @@ final class LogRelay implements LogListener {
 
     @Override
     public void durable(long lsn) {
-        CoreLoop<?> told = loop;
-        if (told == null) {
+        CoreLoop<?> target = loop;
+        if (target == null) {
             throw Invariant.violation(
                     "record " + lsn + " is reported as durable before any was appended");
         }
-        told.logDurable(lsn);
+        target.logDurable(lsn);
     }
 
     @Override
     public void failed(ConsensusError error) {
         failure = error;
-        CoreLoop<?> told = loop;
-        if (told != null) {
-            told.logFailed(error);
+        CoreLoop<?> target = loop;
+        if (target != null) {
+            target.logFailed(error);
         }
     }
 }

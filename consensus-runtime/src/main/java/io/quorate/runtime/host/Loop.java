@@ -3,18 +3,21 @@ package io.quorate.runtime.host;
 import io.quorate.runtime.Input;
 
 /**
- * The services of the loop lane for the parts of a replica.
+ * What the parts of a replica may call on its {@link CoreLoop}.
  *
  * @param <M> the core's messages
  */
 interface Loop<M> {
 
-    /** Runs {@code action} on the loop lane, unless the replica stops before. Any thread. */
+    /**
+     * Runs {@code action} on the loop lane, unless the replica stops first. May be called on any
+     * thread.
+     */
     void onLoop(Runnable action);
 
-    /** On the loop lane: the core takes an input, and its effects join those of the batch. */
+    /** Passes an input to the core, and adds its effects to the current batch. Loop lane only. */
     void step(Input<M> input);
 
-    /** On the loop lane: the replica stops for good. */
+    /** Stops the replica permanently. Loop lane only. */
     void stopFor(Throwable cause);
 }

@@ -9,26 +9,31 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The work that waits for the loop lane. Work that arrives during one batch forms the next batch.
- * Its users bound it: they count proposals, reads and messages before they put them in.
+ * The queue of work for the loop lane. Work that arrives during one batch forms the next batch. The
+ * queue is unbounded: callers enforce the limits on proposals, reads and messages before they add
+ * them.
  *
- * <p>Invariant: one batch is worked on at a time. A thread that puts in an item while no other
- * thread is working may do the work itself, which avoids handing it to another thread and back. So
- * may a thread that delivers a {@link Burst} of a few items, after the last one.
+ * <p>Invariant: only one batch runs at a time. If no batch is running, the thread that adds an item
+ * may run the batch itself, which saves two thread hand-offs. A thread that adds items within a
+ * {@link Burst} may do so at the end of the burst.
  *
  * @param <T> an item of work
  */
 final class Mailbox<T> {
 
     /**
-     * A longer burst does not wait for its end: the loop lane's own thread begins to work on it.
+     * If a burst adds more items than this, the loop lane's thread starts on them before the burst
+     * ends.
      */
     private static final int POSTPONED_MAX = 128;
 
-    /** Work does not wait longer than this for the end of a burst once more of it comes. */
+    /**
+     * If the first item has waited this long for the end of a burst, the next item wakes the loop
+     * lane.
+     */
     private static final long POSTPONED_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(1);
 
-    /** The time that the threads of a node have to end. */
+    /** How long {@link #close} waits for a running batch. */
     private static final long CLOSE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final Lanes lanes;
@@ -43,18 +48,18 @@ final class Mailbox<T> {
     private long postponedAt;
     private boolean closed;
 
-    /** The thread that works on a batch. */
+    /** The thread that is running a batch; null if none is. */
     private @Nullable Thread worker;
 
     /**
-     * @param work takes a batch, on the loop lane
+     * @param work processes one batch, on the loop lane
      */
     Mailbox(Lanes lanes, Consumer<List<T>> work) {
         this.lanes = lanes;
         this.work = work;
     }
 
-    /** Work begins, with the items that were put in before. */
+    /** Starts processing, beginning with the items that were added earlier. */
     void open() {
         synchronized (this) {
             scheduled = !waiting.isEmpty() && !closed;
@@ -65,18 +70,18 @@ final class Mailbox<T> {
         lanes.loop(this::work);
     }
 
-    /** Returns false if the mailbox is closed. */
+    /** Adds an item. Returns false if the mailbox is closed. */
     boolean put(T item) {
         return put(item, false, true);
     }
 
-    /** As {@link #put}, for work that takes long: the loop lane's own thread does it. */
+    /** Like {@link #put}, for slow work: the batch always runs on the loop lane's own thread. */
     boolean putLong(T item) {
         return put(item, false, false);
     }
 
     /**
-     * Puts something in, and lets the calling thread work on it at once if no other works.
+     * Adds an item, and runs the batch on the calling thread if no batch is running or scheduled.
      *
      * @return false if the mailbox is closed
      */
@@ -151,8 +156,8 @@ final class Mailbox<T> {
     }
 
     /**
-     * Takes nothing more, waits for a batch that another thread works on, and returns the items
-     * that are left.
+     * Rejects new items, waits for a batch that another thread is running, and returns the
+     * unprocessed items.
      */
     synchronized List<T> close() {
         closed = true;

@@ -17,12 +17,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The requests of this node's clients and operators, from the moment at which the core gets them
- * until they have an outcome. Used on the loop lane, except to create {@link Work}.
+ * Tracks the requests of this node's clients and operators, from when they reach the core until
+ * they have an outcome. Used on the loop lane; only the methods that create {@link Work} may be
+ * called on any thread.
  *
  * @param <M> the core's messages
  */
-final class OpenRequests<M> implements Answer.Handler {
+final class OpenRequests<M> implements RequestEffect.Handler {
 
     private final Loop<M> loop;
     private final ApplyPipeline pipeline;
@@ -86,18 +87,18 @@ final class OpenRequests<M> implements Answer.Handler {
     }
 
     /**
-     * @param inForce supplies the members when the change is complete
+     * @param inEffect supplies the membership to return when the change is complete
      */
     Work changeMembership(
             MembershipChange change,
             long deadlineNanos,
             CompletableFuture<Membership> outcome,
-            Supplier<Membership> inForce) {
+            Supplier<Membership> inEffect) {
         return new Work() {
             @Override
             public void run() {
                 long id = nextId();
-                operations.add(id, outcome, () -> outcome.complete(inForce.get()), deadlineNanos);
+                operations.add(id, outcome, () -> outcome.complete(inEffect.get()), deadlineNanos);
                 loop.step(new Input.MembershipRequested<>(id, change));
             }
 
@@ -129,22 +130,23 @@ final class OpenRequests<M> implements Answer.Handler {
         return lastId;
     }
 
-    // ---- answers of the core ----
+    // ---- effects of the core ----
 
-    /** Reads that were released under a lease must not be answered any more. */
+    /** Invalidates all reads that were released under a lease. */
     void endLeases() {
         leases.end();
     }
 
     /**
-     * Passes on the answers of the core, in their order.
+     * Executes the core's effects on requests, in order.
      *
-     * @param leasesEnded whether the same batch ended all leases, those of its own reads included
+     * @param leasesEnded whether the same batch revoked all leases, including those of its own
+     *     reads
      */
-    void answer(List<Answer> answers, boolean leasesEnded) {
+    void execute(List<RequestEffect> requestEffects, boolean leasesEnded) {
         leasesEnd = leasesEnded;
-        for (Answer answer : answers) {
-            answer.dispatch(this);
+        for (RequestEffect effect : requestEffects) {
+            effect.dispatch(this);
         }
     }
 
@@ -173,7 +175,7 @@ final class OpenRequests<M> implements Answer.Handler {
     }
 
     @Override
-    public void onGivenUp(long id, ConsensusError why) {
+    public void onAborted(long id, ConsensusError why) {
         operations.fail(id, why);
     }
 
@@ -202,18 +204,20 @@ final class OpenRequests<M> implements Answer.Handler {
 
     // ---- timeouts, and results of the state machine ----
 
-    /** The state machine contains everything up to here, and its results were reported. */
+    /**
+     * Called when the state machine has applied {@code position} and reported all results up to it.
+     */
     void applied(long position) {
         proposals.applied(position);
         reads.applied(position);
     }
 
-    /** The core is about to be given a tick, or to start. */
+    /** Records the time for leases. Call it before the core starts, and before each tick. */
     void ticked() {
         leases.ticked();
     }
 
-    /** Ends the requests whose time is over. */
+    /** Fails the requests whose deadline has passed. */
     void expire(long nowNanos) {
         proposals.expire(nowNanos);
         reads.expire(nowNanos);
@@ -225,10 +229,10 @@ final class OpenRequests<M> implements Answer.Handler {
     }
 
     /**
-     * Ends all requests.
+     * Fails all requests.
      *
-     * @param refusal for those that had no effect
-     * @param open for those that may have had one
+     * @param refusal the error for requests that had no effect
+     * @param open the error for requests that may have had an effect
      */
     void close(ConsensusError refusal, ConsensusError open) {
         leases.end();

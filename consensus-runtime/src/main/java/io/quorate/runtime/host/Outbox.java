@@ -16,29 +16,29 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends messages to the peers. Messages that depend on a record wait here until the record is
- * durable.
+ * Sends the core's messages to peers, and holds back each message until the records that it depends
+ * on are durable.
  *
- * <p>Invariant: a message leaves only when the log is durable up to its {@code afterLsn}.
+ * <p>Invariant: a message is sent only when the log is durable up to its {@code afterLsn}.
  *
- * <p>Invariant: no message leaves for a peer that does not know this life of the node. It is
- * dropped; after a change of engines the newest one waits, since clients wait for the first
- * election.
+ * <p>Invariant: no message is sent to a peer that has not acknowledged this node's boot. Such a
+ * message is dropped. After an engine change, the newest one for each peer is kept instead, because
+ * clients are waiting for the first election.
  *
  * @param <M> the core's messages
  */
 final class Outbox<M> {
 
     /**
-     * The most waiting messages: a log may wait for days until its disk has room. Further ones are
-     * lost, as on a bad network.
+     * The maximum number of messages that wait for a sync, which can take days on a full disk. More
+     * are dropped, as a lossy network would drop them.
      */
     static final int WAITING_MAX = 1 << 16;
 
     private final EngineContext context;
     private final MessageCodec<M> codec;
     private final Counters counters;
-    private final Introductions introductions;
+    private final BootHandshake handshake;
     private final ArrayDeque<Outgoing<M>> waiting = new ArrayDeque<>();
     private final Map<NodeId, Outgoing<M>> withheld = new TreeMap<>();
     private @Nullable M encoded;
@@ -48,17 +48,17 @@ final class Outbox<M> {
             EngineContext context,
             MessageCodec<M> codec,
             Counters counters,
-            Introductions introductions) {
+            BootHandshake handshake) {
         this.context = context;
         this.codec = codec;
         this.counters = counters;
-        this.introductions = introductions;
+        this.handshake = handshake;
     }
 
     /**
-     * Sends the messages that may leave, and keeps the others.
+     * Sends the messages whose records are durable, and queues the others.
      *
-     * @param lastLsn the last record in the log: the records of the same batch are there already
+     * @param lastLsn the last record in the log, which already includes the records of this batch
      */
     void take(List<Outgoing<M>> batch, long durableLsn, long lastLsn) {
         for (Outgoing<M> outgoing : batch) {
@@ -74,13 +74,13 @@ final class Outbox<M> {
                         lastLsn);
                 Invariant.check(
                         waiting.isEmpty() || waiting.getLast().afterLsn() <= outgoing.afterLsn(),
-                        "a message waits for record %d, behind one that waits for %d",
+                        "a message waits for record %d, after one that waits for %d",
                         outgoing.afterLsn(),
                         waiting.isEmpty() ? 0 : waiting.getLast().afterLsn());
                 waiting.addLast(outgoing);
             }
         }
-        forget();
+        clearEncodingCache();
     }
 
     /** Sends the messages that waited for records up to {@code durableLsn}. */
@@ -88,31 +88,31 @@ final class Outbox<M> {
         while (!waiting.isEmpty() && waiting.getFirst().afterLsn() <= durableLsn) {
             send(waiting.removeFirst());
         }
-        forget();
+        clearEncodingCache();
     }
 
-    /** Sends the messages that waited for introductions which are complete now. */
+    /** Sends the messages that were withheld from peers that have now acknowledged this boot. */
     void introduced() {
         List<Outgoing<M>> ready =
-                withheld.values().stream()
-                        .filter(each -> introductions.isKnownTo(each.to()))
-                        .toList();
+                withheld.values().stream().filter(each -> handshake.isKnownTo(each.to())).toList();
         for (Outgoing<M> outgoing : ready) {
             withheld.remove(outgoing.to());
             send(outgoing);
         }
-        forget();
+        clearEncodingCache();
     }
 
     void clear() {
         withheld.clear();
         waiting.clear();
-        forget();
+        clearEncodingCache();
     }
 
-    /** One message to several peers is encoded once. */
+    /**
+     * Sends a message of the core. A message that goes to several peers in a row is encoded once.
+     */
     private void send(Outgoing<M> outgoing) {
-        if (!introductions.mayTell(outgoing.to())) {
+        if (!handshake.maySendTo(outgoing.to())) {
             if (context.generation() > 0) {
                 withheld.put(outgoing.to(), outgoing);
             }
@@ -122,31 +122,34 @@ final class Outbox<M> {
             encoding = codec.encode(outgoing.message());
             encoded = outgoing.message();
         }
-        leave(Channel.MESSAGES, outgoing.to(), HostMessages.MESSAGE, encoding);
+        transmit(Channel.MESSAGES, outgoing.to(), HostMessages.MESSAGE, encoding);
     }
 
-    private void forget() {
+    private void clearEncodingCache() {
         encoded = null;
         encoding = Bytes.EMPTY;
     }
 
     void send(Channel channel, NodeId to, int kind, Bytes payload) {
-        if (introductions.mayTell(to)) {
-            leave(channel, to, kind, payload);
+        if (handshake.maySendTo(to)) {
+            transmit(channel, to, kind, payload);
         }
     }
 
-    /** Whether messages to a peer may leave at all. Called on the loop lane. */
-    boolean mayTell(NodeId peer) {
-        return introductions.mayTell(peer);
+    /**
+     * Whether the peer has acknowledged this boot, so that messages may be sent to it. Loop lane
+     * only.
+     */
+    boolean maySendTo(NodeId peer) {
+        return handshake.maySendTo(peer);
     }
 
-    /** Sends a part of a snapshot, on any thread, to a peer that {@link #mayTell} allows. */
+    /** Sends a chunk of a snapshot, on any thread. The caller has checked {@link #maySendTo}. */
     void sendChunk(NodeId to, Bytes chunk) {
-        leave(Channel.BULK, to, HostMessages.CHUNK, chunk);
+        transmit(Channel.BULK, to, HostMessages.CHUNK, chunk);
     }
 
-    private void leave(Channel channel, NodeId to, int kind, Bytes payload) {
+    private void transmit(Channel channel, NodeId to, int kind, Bytes payload) {
         counters.add(Count.MESSAGES_SENT);
         counters.add(Count.MESSAGE_BYTES_SENT, payload.size());
         context.transport()

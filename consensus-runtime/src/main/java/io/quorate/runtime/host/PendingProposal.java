@@ -10,37 +10,40 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.IntConsumer;
 
 /**
- * A proposal of a client of this node, until it has an outcome. It ends once: this makes room for
- * another proposal, and completes the client's future.
+ * A proposal from a client of this node that has no outcome yet. It completes exactly once, which
+ * frees its share of the proposal limits and completes the client's future.
  */
 final class PendingProposal {
 
     private final int commandBytes;
     private final long deadlineNanos;
-    private final IntConsumer makeRoom;
+    private final IntConsumer releaseCapacity;
     private final CompletableFuture<ProposalResult> outcome = new CompletableFuture<>();
     private boolean ended;
 
-    /** Set on the loop lane, as are those below. */
+    /** This field and the following ones are set on the loop lane. */
     private long id;
 
     private long position;
     private long epoch;
 
     /**
-     * @param makeRoom receives the size of the command when the proposal ends
+     * @param releaseCapacity receives the size of the command when the proposal completes
      */
-    PendingProposal(int commandBytes, long deadlineNanos, IntConsumer makeRoom) {
+    PendingProposal(int commandBytes, long deadlineNanos, IntConsumer releaseCapacity) {
         this.commandBytes = commandBytes;
         this.deadlineNanos = deadlineNanos;
-        this.makeRoom = makeRoom;
+        this.releaseCapacity = releaseCapacity;
     }
 
     CompletionStage<ProposalResult> outcome() {
         return outcome;
     }
 
-    /** Called once: a command that the core hears of twice may take effect twice. */
+    /**
+     * Sets the request ID. Allowed only once: a command that reaches the core twice may be applied
+     * twice.
+     */
     void identify(long newId) {
         Invariant.check(id == 0, "proposal %d is proposed again as %d", id, newId);
         id = newId;
@@ -73,10 +76,10 @@ final class PendingProposal {
         return deadlineNanos - nowNanos <= 0;
     }
 
-    /** Does nothing if it has ended. Any thread. */
+    /** Completes the proposal, unless it is already complete. May be called on any thread. */
     private void end(ProposalResult result) {
         if (endsNow()) {
-            makeRoom.accept(commandBytes);
+            releaseCapacity.accept(commandBytes);
             outcome.complete(result);
         }
     }
@@ -87,11 +90,11 @@ final class PendingProposal {
         return now;
     }
 
-    /** It was decided, and this node's state machine has applied it. */
+    /** Completes the proposal with the result from this node's state machine. */
     void decided(Decision decision, Bytes result) {
         Invariant.check(
                 decision.position() == position && decision.epoch() == epoch,
-                "a proposal for position %d in epoch %d is told of position %d in epoch %d",
+                "a proposal for position %d in epoch %d is completed from position %d in epoch %d",
                 position,
                 epoch,
                 decision.position(),
@@ -99,7 +102,7 @@ final class PendingProposal {
         end(new ProposalResult.Decided(position, epoch, result));
     }
 
-    /** It had no effect. */
+    /** Fails a proposal that had no effect. */
     void refuse(ConsensusError why) {
         Invariant.check(
                 position == 0,
@@ -109,12 +112,15 @@ final class PendingProposal {
         end(new ProposalResult.Refused(why));
     }
 
-    /** It is unknown whether it had an effect, or will have one. */
+    /** Fails a proposal that may have taken effect, or may still do so. */
     void endAsUnknown(ConsensusError why) {
         end(new ProposalResult.Unknown(why));
     }
 
-    /** It was decided and applied, but not by this node's state machine. */
+    /**
+     * Fails a proposal whose position an installed snapshot covers, so that its result is not
+     * available on this node.
+     */
     void endWithoutResult() {
         endAsUnknown(
                 new ConsensusError.LeadershipLost(

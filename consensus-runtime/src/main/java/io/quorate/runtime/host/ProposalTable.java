@@ -12,13 +12,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * The proposals of this node that have no outcome yet.
  *
- * <p>A proposal is <em>waiting</em> until the core assigns a position to it: until then it has no
- * effect, and may be refused. Then it is <em>assigned</em>: after any failure from now on, its
- * outcome is unknown. When its position is decided in its epoch it is <em>decided</em>, and waits
- * for the state machine.
+ * <p>A proposal is <em>waiting</em> until the core assigns it a position; so far it has no effect,
+ * and may be refused. It is then <em>assigned</em>, and any failure makes its outcome unknown. When
+ * its position is decided in the same epoch, it is <em>decided</em>, and waits for the state
+ * machine.
  *
- * <p>Invariant: waiting proposals are in the order of their ids, the others in the order of their
- * positions.
+ * <p>Invariant: waiting proposals are ordered by ID, the others by position.
  */
 final class ProposalTable {
 
@@ -34,10 +33,10 @@ final class ProposalTable {
     }
 
     /**
-     * @param id greater than that of any before
+     * @param id greater than all earlier IDs
      */
     void add(long id, PendingProposal proposal) {
-        Invariant.check(id > lastId, "proposal %d comes behind proposal %d", id, lastId);
+        Invariant.check(id > lastId, "proposal %d comes after proposal %d", id, lastId);
         lastId = id;
         proposal.identify(id);
         waiting.addLast(proposal);
@@ -47,10 +46,16 @@ final class ProposalTable {
         return waiting.isEmpty() && assigned.isEmpty() && decided.isEmpty();
     }
 
-    /** The core gave a proposal its place. Does nothing more if it has timed out. */
+    /**
+     * Records the position that the core assigned to a proposal, unless the proposal has timed out.
+     * Earlier proposals at this position or a later one fail with an unknown outcome.
+     */
     void assign(long id, long position, long epoch) {
         Invariant.check(
-                id <= lastId, "proposal %d has a place, and %d is the newest one", id, lastId);
+                id <= lastId,
+                "proposal %d is assigned a position, but %d is the newest one",
+                id,
+                lastId);
         while (!assigned.isEmpty() && assigned.getLast().position() >= position) {
             lose(assigned.removeLast(), "its position was given to another command");
         }
@@ -77,9 +82,9 @@ final class ProposalTable {
     }
 
     /**
-     * A position is decided, after all before it.
+     * Records that a position is decided. Called in position order.
      *
-     * @return the proposal of this node that it was decided for, if there is one
+     * @return this node's proposal that was decided at the position; null if there is none
      */
     @Nullable PendingProposal decide(long position, long epoch) {
         while (!assigned.isEmpty() && assigned.getFirst().position() < position) {
@@ -97,14 +102,19 @@ final class ProposalTable {
         return proposal;
     }
 
-    /** The state machine contains everything up to here, and its results were reported. */
+    /**
+     * Forgets the proposals up to {@code position}, whose results the state machine has reported.
+     */
     void applied(long position) {
         while (!decided.isEmpty() && decided.getFirst().position() <= position) {
             decided.removeFirst();
         }
     }
 
-    /** A snapshot put everything up to here into the state machine, without results. */
+    /**
+     * Fails the decided proposals up to {@code position}, because an installed snapshot covers them
+     * and provides no results.
+     */
     void supersede(long position) {
         while (!decided.isEmpty() && decided.getFirst().position() <= position) {
             decided.removeFirst().endWithoutResult();
@@ -115,7 +125,7 @@ final class ProposalTable {
         proposal.endAsUnknown(new ConsensusError.LeadershipLost(reason));
     }
 
-    /** Ends a proposal that had no effect. Does nothing if it is not waiting. */
+    /** Refuses a waiting proposal. Does nothing if the proposal is not waiting. */
     void refuse(long id, ConsensusError why) {
         PendingProposal proposal = takeWaiting(id);
         if (proposal != null) {
@@ -123,14 +133,14 @@ final class ProposalTable {
         }
     }
 
-    /** Ends all proposals that were assigned and not decided. */
+    /** Fails all assigned but undecided proposals with an unknown outcome. */
     void abandon(ConsensusError why) {
         List<PendingProposal> open = new ArrayList<>(assigned);
         assigned.clear();
         open.forEach(proposal -> proposal.endAsUnknown(why));
     }
 
-    /** Ends the proposals whose time is over. */
+    /** Fails the proposals whose deadline has passed. */
     void expire(long nowNanos) {
         ConsensusError why = new ConsensusError.Timeout(timeout);
         expire(waiting, nowNanos, why);
@@ -143,7 +153,10 @@ final class ProposalTable {
         }
     }
 
-    /** A waiting proposal also ends as unknown: the core still has it, and may yet propose it. */
+    /**
+     * Even a waiting proposal times out as unknown: the core has received it, and may still propose
+     * it.
+     */
     private static void expire(
             ArrayDeque<PendingProposal> queue, long nowNanos, ConsensusError why) {
         while (!queue.isEmpty() && queue.getFirst().isLate(nowNanos)) {
@@ -151,7 +164,7 @@ final class ProposalTable {
         }
     }
 
-    /** Ends all proposals: refused if there was no effect, else unknown. */
+    /** Fails all proposals: waiting ones as refused, the others with an unknown outcome. */
     void close(ConsensusError refusal, ConsensusError openOutcome) {
         abandon(openOutcome);
         decided.forEach(proposal -> proposal.endAsUnknown(openOutcome));

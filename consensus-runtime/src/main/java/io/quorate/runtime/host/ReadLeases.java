@@ -3,8 +3,8 @@ package io.quorate.runtime.host;
 import java.util.function.BooleanSupplier;
 
 /**
- * The leases under which reads are answered, measured by a monotonic clock. The loop lane begins
- * and ends them; any thread may ask whether one lasts.
+ * Measures the leader's read leases with a monotonic clock. The loop lane starts and revokes
+ * leases; any thread may check whether one is still valid.
  */
 final class ReadLeases {
 
@@ -19,16 +19,16 @@ final class ReadLeases {
         this.clock = clock;
     }
 
-    /** The core is about to be given a tick, or to start. */
+    /** Records the current time. Call it before the core starts, and before each tick. */
     void ticked() {
         tickNanos[(int) (ticks % TICKS_KEPT)] = clock.nanoTime();
         ticks++;
     }
 
     /**
-     * Returns a question that can be asked repeatedly: whether the lease still lasts.
+     * Returns a check, which may be called repeatedly, of whether a lease is still valid.
      *
-     * @param tick the tick at which it began; 0 is the start
+     * @param tick the tick at which the lease started; 0 is the start of the core
      */
     BooleanSupplier since(long tick, long nanos) {
         if (tick < 0 || tick >= ticks || ticks - tick > TICKS_KEPT) {
@@ -39,7 +39,7 @@ final class ReadLeases {
         return () -> era == mine && clock.nanoTime() - began < nanos;
     }
 
-    /** Ends all leases that have begun. */
+    /** Revokes all existing leases. */
     void end() {
         era = new Object();
     }

@@ -14,8 +14,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
 /**
- * The reads of this node that have no outcome yet: those that wait for the core, and those that
- * wait for the state machine to reach a position.
+ * The reads of this node that have no outcome yet. A read first waits for its read index from the
+ * core, and then for the state machine to apply that position.
  */
 final class ReadTable {
 
@@ -41,12 +41,12 @@ final class ReadTable {
         return pending.isEmpty();
     }
 
-    /** The core allows a read as soon as {@code position} is applied. */
+    /** Sets the read index of a read, which completes once {@code position} is applied. */
     void release(long id, long position, long applied) {
         release(id, position, applied, () -> true);
     }
 
-    /** As before, but only while a lease lasts. */
+    /** Sets the read index of a read that is valid only while {@code lease} returns true. */
     void release(long id, long position, long applied, BooleanSupplier lease) {
         Released read = new Released(position, id, lease);
         if (position <= applied) {
@@ -83,7 +83,7 @@ final class ReadTable {
         }
     }
 
-    /** Ends the reads whose time is over. */
+    /** Fails the reads whose deadline has passed. */
     void expire(long nowNanos) {
         Iterator<Pending> reads = pending.values().iterator();
         while (reads.hasNext()) {

@@ -39,8 +39,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * An engine that is built on a protocol core. It starts and closes the replica, and refuses
- * requests above the limits before they reach the replica.
+ * The {@link ConsensusEngine} that hosts a protocol core. It starts and closes the replica, and
+ * refuses requests that exceed the {@link EngineLimits} before they are queued.
  *
  * @param <M> the core's messages
  */
@@ -56,7 +56,7 @@ public final class ReplicaEngine<M> implements ConsensusEngine {
     private final AtomicLong pendingBytes = new AtomicLong();
     private final AtomicInteger pendingReads = new AtomicInteger();
     private final AtomicLong unreadBytes = new AtomicLong();
-    private final IntConsumer makeRoom = this::free;
+    private final IntConsumer releaseCapacity = this::free;
     private final Counters counters = new Counters();
 
     private volatile @Nullable CoreLoop<M> loop;
@@ -72,13 +72,13 @@ public final class ReplicaEngine<M> implements ConsensusEngine {
         checkFits("the transport's largest payload", context.transport().payloadBytesMax());
     }
 
-    /** An engine with its own threads, named after engine, group and node. */
+    /** Creates an engine with its own threads, named after engine, group and node. */
     public static <M> ReplicaEngine<M> withThreads(EngineSpec<M> spec, EngineContext context) {
         String name = spec.name() + "-" + context.group() + "-" + context.self();
         return new ReplicaEngine<>(spec, context, new ThreadLanes(name));
     }
 
-    /** An engine on given lanes, which it closes when it is closed. */
+    /** Creates an engine that runs on the given lanes, and closes them when it is closed. */
     public static <M> ReplicaEngine<M> onLanes(
             EngineSpec<M> spec, EngineContext context, Lanes lanes) {
         return new ReplicaEngine<>(spec, context, lanes);
@@ -131,7 +131,7 @@ public final class ReplicaEngine<M> implements ConsensusEngine {
         log = opened;
         checkFits("the log's largest record", opened.recordBytesMax());
         CoreLoop<M> created =
-                new CoreLoop<>(spec, context, lanes, core, opened, this::tell, counters);
+                new CoreLoop<>(spec, context, lanes, core, opened, this::publish, counters);
         relay.connect(created);
         created.recover();
         loop = created;
@@ -161,7 +161,7 @@ public final class ReplicaEngine<M> implements ConsensusEngine {
         if (full != null) {
             return refused(full);
         }
-        PendingProposal proposal = new PendingProposal(command.size(), deadline(), makeRoom);
+        PendingProposal proposal = new PendingProposal(command.size(), deadline(), releaseCapacity);
         running.propose(command, proposal);
         return proposal.outcome();
     }
@@ -364,7 +364,7 @@ public final class ReplicaEngine<M> implements ConsensusEngine {
         running.received(envelope.from(), message, bytes, taken);
     }
 
-    private void tell(EngineEvent event) {
+    private void publish(EngineEvent event) {
         counters.add(event.kind());
         for (EngineListener listener : listeners) {
             try {

@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** The operators' open requests: changes of the members, transfers of leadership. */
+/** The open requests of operators: membership changes and leadership transfers. */
 final class RequestTable {
 
     private record Pending(CompletableFuture<?> outcome, Runnable onComplete, long deadlineNanos) {}
@@ -45,7 +45,7 @@ final class RequestTable {
         }
     }
 
-    /** Ends the requests whose time is over. */
+    /** Fails the requests whose deadline has passed. */
     void expire(long nowNanos) {
         Iterator<Pending> requests = pending.values().iterator();
         while (requests.hasNext()) {

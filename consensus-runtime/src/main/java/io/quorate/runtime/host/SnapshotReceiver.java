@@ -18,8 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Receives a snapshot from a peer: fetches it window by window, writes it on the background lane,
- * makes it current, and puts it into the state machine on the apply lane.
+ * Receives a snapshot that the leader offers for catching up. It fetches the snapshot window by
+ * window, writes and publishes it on the background lane, and restores the state machine from it on
+ * the apply lane.
  */
 final class SnapshotReceiver {
 
@@ -29,24 +30,24 @@ final class SnapshotReceiver {
     /** A transfer ends after this time without a message from the other side. */
     static final long GIVE_UP_NANOS = 10_000_000_000L;
 
-    /** Fetching pauses while more than this waits for the disk. */
+    /** Fetching pauses while more than this many received bytes wait to be written. */
     static final long UNWRITTEN_BYTES_MAX = 64 << 20;
 
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotReceiver.class);
 
-    /** The services of the replica for the receiver. */
+    /** Callbacks to the replica. */
     interface Host {
         /** Runs {@code action} on the loop lane. */
         void onLoop(Runnable action);
 
-        /** On the loop lane: store and state machine have this snapshot. */
+        /** Reports that the snapshot is stored and restored. Called on the loop lane. */
         void snapshotInstalled(NodeId from, SnapshotInfo snapshot);
 
-        /** On any lane: the state machine cannot load the current snapshot. */
+        /** Reports that the state machine cannot restore the snapshot. Called on any lane. */
         void stateMachineFailed(ConsensusError why);
     }
 
-    private static final class Reception {
+    private static final class Incoming {
         private final NodeId from;
         private final SnapshotInfo snapshot;
         private @Nullable Draft draft;
@@ -57,7 +58,7 @@ final class SnapshotReceiver {
         private long progressNanos;
         private long askedNanos;
 
-        Reception(NodeId from, SnapshotInfo snapshot) {
+        Incoming(NodeId from, SnapshotInfo snapshot) {
             this.from = from;
             this.snapshot = snapshot;
         }
@@ -69,7 +70,7 @@ final class SnapshotReceiver {
     private final Outbox<?> outbox;
     private final Host host;
     private final AtomicLong unwrittenBytes = new AtomicLong();
-    private @Nullable Reception reception;
+    private @Nullable Incoming incoming;
 
     SnapshotReceiver(
             StateMachine stateMachine,
@@ -84,23 +85,23 @@ final class SnapshotReceiver {
         this.host = host;
     }
 
-    /** The core accepts this snapshot. */
+    /** Starts to fetch a snapshot that the core has accepted. */
     void accept(NodeId from, SnapshotInfo snapshot) {
-        Reception present = reception;
-        if (present != null) {
-            boolean same = present.from.equals(from) && present.snapshot.equals(snapshot);
-            if (same || present.complete) {
+        Incoming transfer = incoming;
+        if (transfer != null) {
+            boolean same = transfer.from.equals(from) && transfer.snapshot.equals(snapshot);
+            if (same || transfer.complete) {
                 return;
             }
-            end(present);
+            end(transfer);
         }
-        Reception started = new Reception(from, snapshot);
+        Incoming started = new Incoming(from, snapshot);
         started.progressNanos = lanes.nanoTime();
-        reception = started;
+        incoming = started;
         lanes.background(() -> open(started));
     }
 
-    private void open(Reception opening) {
+    private void open(Incoming opening) {
         tryToStore(
                 opening,
                 () -> {
@@ -110,16 +111,16 @@ final class SnapshotReceiver {
                 });
     }
 
-    private void tryToStore(Reception present, Attempt.Action action) {
+    private void tryToStore(Incoming transfer, Attempt.Action action) {
         Attempt.run(
                 action,
-                failure -> host.onLoop(() -> giveUp(present, "it cannot be stored: " + failure)));
+                failure -> host.onLoop(() -> abort(transfer, "it cannot be stored: " + failure)));
     }
 
-    private void opened(Reception opened, Draft draft, long have) {
+    private void opened(Incoming opened, Draft draft, long have) {
         opened.draft = draft;
-        if (reception != opened) {
-            lanes.background(() -> leave(draft));
+        if (incoming != opened) {
+            lanes.background(() -> closeDraft(draft));
             return;
         }
         Invariant.check(
@@ -134,52 +135,52 @@ final class SnapshotReceiver {
     }
 
     void onChunk(NodeId from, HostMessages.Chunk chunk) {
-        Reception present = reception;
-        if (present == null
-                || !present.open
-                || present.complete
-                || !present.from.equals(from)
-                || present.snapshot.position() != chunk.position()
-                || present.expected != chunk.offset()
-                || chunk.offset() + chunk.bytes().size() > present.snapshot.size()) {
+        Incoming transfer = incoming;
+        if (transfer == null
+                || !transfer.open
+                || transfer.complete
+                || !transfer.from.equals(from)
+                || transfer.snapshot.position() != chunk.position()
+                || transfer.expected != chunk.offset()
+                || chunk.offset() + chunk.bytes().size() > transfer.snapshot.size()) {
             return;
         }
-        present.expected += chunk.bytes().size();
-        present.progressNanos = lanes.nanoTime();
+        transfer.expected += chunk.bytes().size();
+        transfer.progressNanos = lanes.nanoTime();
         unwrittenBytes.addAndGet(chunk.bytes().size());
-        lanes.background(() -> write(present, chunk));
-        if (present.expected >= present.windowEnd) {
-            proceed(present);
+        lanes.background(() -> write(transfer, chunk));
+        if (transfer.expected >= transfer.windowEnd) {
+            proceed(transfer);
         }
     }
 
-    private void proceed(Reception present) {
-        if (present.expected == present.snapshot.size()) {
-            present.complete = true;
-            lanes.background(() -> publish(present));
+    private void proceed(Incoming transfer) {
+        if (transfer.expected == transfer.snapshot.size()) {
+            transfer.complete = true;
+            lanes.background(() -> publish(transfer));
         } else {
-            fetch(present);
+            fetch(transfer);
         }
     }
 
-    private void fetch(Reception present) {
+    private void fetch(Incoming transfer) {
         if (unwrittenBytes.get() > UNWRITTEN_BYTES_MAX) {
-            // A later tick asks again.
+            // onTick retries when the disk has caught up.
             return;
         }
-        present.windowEnd =
-                Math.min(present.snapshot.size(), present.expected + SnapshotSender.WINDOW_BYTES);
-        present.askedNanos = lanes.nanoTime();
+        transfer.windowEnd =
+                Math.min(transfer.snapshot.size(), transfer.expected + SnapshotSender.WINDOW_BYTES);
+        transfer.askedNanos = lanes.nanoTime();
         HostMessages.Fetch fetch =
-                new HostMessages.Fetch(present.snapshot.position(), present.expected);
-        outbox.send(Channel.BULK, present.from, HostMessages.FETCH, HostMessages.fetch(fetch));
+                new HostMessages.Fetch(transfer.snapshot.position(), transfer.expected);
+        outbox.send(Channel.BULK, transfer.from, HostMessages.FETCH, HostMessages.fetch(fetch));
     }
 
-    private void write(Reception present, HostMessages.Chunk chunk) {
+    private void write(Incoming transfer, HostMessages.Chunk chunk) {
         unwrittenBytes.addAndGet(-chunk.bytes().size());
-        Draft draft = Objects.requireNonNull(present.draft);
+        Draft draft = Objects.requireNonNull(transfer.draft);
         tryToStore(
-                present,
+                transfer,
                 () -> {
                     Invariant.check(
                             draft.size() == chunk.offset(),
@@ -190,17 +191,20 @@ final class SnapshotReceiver {
                 });
     }
 
-    private void publish(Reception present) {
-        Draft draft = Objects.requireNonNull(present.draft);
+    private void publish(Incoming transfer) {
+        Draft draft = Objects.requireNonNull(transfer.draft);
         tryToStore(
-                present,
+                transfer,
                 () -> {
-                    makeCurrent(draft, present.snapshot.position());
-                    lanes.apply(() -> install(present));
+                    makeCurrent(draft, transfer.snapshot.position());
+                    lanes.apply(() -> install(transfer));
                 });
     }
 
-    /** The log may have been released up to a newer snapshot, so that one stays. */
+    /**
+     * Publishes the draft, unless a newer snapshot is stored: the log may already be released up to
+     * that one.
+     */
     private void makeCurrent(Draft draft, long position) throws IOException {
         try (draft) {
             if (storedPosition() > position) {
@@ -221,8 +225,8 @@ final class SnapshotReceiver {
         return store.current().map(SnapshotInfo::position).orElse(0L);
     }
 
-    private void install(Reception present) {
-        SnapshotInfo snapshot = present.snapshot;
+    private void install(Incoming transfer) {
+        SnapshotInfo snapshot = transfer.snapshot;
         boolean done =
                 Attempt.run(
                         () -> {
@@ -232,7 +236,7 @@ final class SnapshotReceiver {
                         },
                         failure -> host.stateMachineFailed(why(snapshot, failure)));
         if (done) {
-            host.onLoop(() -> installed(present));
+            host.onLoop(() -> installed(transfer));
         }
     }
 
@@ -247,7 +251,7 @@ final class SnapshotReceiver {
                         snapshot.position(), "a snapshot cannot be restored: " + failure);
     }
 
-    /** Replaces the state of the state machine by that of a snapshot. */
+    /** Replaces the state machine's state with the snapshot's. */
     static void restore(StateMachine stateMachine, SnapshotStore store, SnapshotInfo snapshot)
             throws IOException {
         try (InputStream in = store.open(snapshot)) {
@@ -256,51 +260,51 @@ final class SnapshotReceiver {
         long restored = stateMachine.lastApplied();
         Invariant.check(
                 restored == snapshot.position(),
-                "the state machine has restored a snapshot at position %d, and says it is at %d",
+                "the state machine has restored a snapshot at position %d, but reports position %d",
                 snapshot.position(),
                 restored);
     }
 
-    private void installed(Reception present) {
-        if (reception == present) {
-            reception = null;
+    private void installed(Incoming transfer) {
+        if (incoming == transfer) {
+            incoming = null;
         }
-        host.snapshotInstalled(present.from, present.snapshot);
+        host.snapshotInstalled(transfer.from, transfer.snapshot);
         outbox.send(
                 Channel.BULK,
-                present.from,
+                transfer.from,
                 HostMessages.RECEIVED,
-                HostMessages.position(present.snapshot.position()));
+                HostMessages.position(transfer.snapshot.position()));
     }
 
-    private void giveUp(Reception given, String why) {
-        if (reception != given) {
+    private void abort(Incoming aborted, String why) {
+        if (incoming != aborted) {
             return;
         }
         LOG.warn(
-                "the snapshot at position {} from node {} is given up: {}",
-                given.snapshot.position(),
-                given.from,
+                "the transfer of the snapshot at position {} from node {} is aborted: {}",
+                aborted.snapshot.position(),
+                aborted.from,
                 why);
-        decline(given.from, given.snapshot.position());
-        end(given);
+        decline(aborted.from, aborted.snapshot.position());
+        end(aborted);
     }
 
-    /** Refuses the snapshot of a sender. */
+    /** Notifies the sender that this node does not want its snapshot. */
     void decline(NodeId from, long position) {
         outbox.send(Channel.BULK, from, HostMessages.DECLINED, HostMessages.position(position));
     }
 
-    private void end(Reception ended) {
-        reception = null;
+    private void end(Incoming ended) {
+        incoming = null;
         Draft draft = ended.draft;
         if (draft != null) {
-            lanes.background(() -> leave(draft));
+            lanes.background(() -> closeDraft(draft));
         }
     }
 
-    /** Keeps the bytes received so far for a later attempt, if the disk allows. */
-    private static void leave(Draft draft) {
+    /** Closes the draft, which keeps the received bytes for a later attempt if the disk allows. */
+    private static void closeDraft(Draft draft) {
         try {
             draft.close();
         } catch (UncheckedIOException e) {
@@ -309,25 +313,25 @@ final class SnapshotReceiver {
     }
 
     void onTick() {
-        Reception present = reception;
-        if (present == null || !present.open || present.complete) {
+        Incoming transfer = incoming;
+        if (transfer == null || !transfer.open || transfer.complete) {
             return;
         }
         long now = lanes.nanoTime();
-        if (now - present.progressNanos > GIVE_UP_NANOS) {
+        if (now - transfer.progressNanos > GIVE_UP_NANOS) {
             boolean isWriting = unwrittenBytes.get() > 0;
-            giveUp(present, isWriting ? "this node's disk is busy" : "its sender is silent");
-        } else if (now - Math.max(present.progressNanos, present.askedNanos) > RETRY_NANOS) {
-            fetch(present);
+            abort(transfer, isWriting ? "this node's disk is busy" : "its sender does not respond");
+        } else if (now - Math.max(transfer.progressNanos, transfer.askedNanos) > RETRY_NANOS) {
+            fetch(transfer);
         }
     }
 
-    /** After the lanes ended. */
+    /** Closes an incomplete transfer. Call it after the lanes are closed. */
     void close() {
-        Reception present = reception;
-        reception = null;
-        if (present != null && present.draft != null) {
-            leave(present.draft);
+        Incoming transfer = incoming;
+        incoming = null;
+        if (transfer != null && transfer.draft != null) {
+            closeDraft(transfer.draft);
         }
     }
 }

@@ -3,10 +3,10 @@ package io.quorate.runtime.host;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides when the size of the log calls for a snapshot: after 64 MiB of records, or after four
- * times the bytes that the last snapshot wrote. Above 512 MiB, as many bytes are enough, which
- * saves disk space. So snapshots write less than the log does. A quarter is enough once writes
- * pause, when a snapshot delays nobody.
+ * Decides when the log has grown enough for a snapshot. The threshold is four times the bytes that
+ * the last snapshot wrote, within 64 MiB to 512 MiB, but never less than that snapshot itself. So
+ * under load, snapshots write less than the log does. When writes pause, a quarter of the threshold
+ * is enough, because a snapshot then delays no client.
  */
 final class SnapshotSchedule {
 
@@ -14,7 +14,8 @@ final class SnapshotSchedule {
     private static final long LARGE_LOG_BYTES = 512 << 20;
 
     /**
-     * After a shorter one, the next client is likely to arrive just as all nodes take snapshots.
+     * How long writes must pause. After a shorter pause, the next client would likely arrive just
+     * as all nodes take snapshots.
      */
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -24,7 +25,7 @@ final class SnapshotSchedule {
     private long grownNanos;
     private boolean paused;
 
-    /** Takes the size of all records so far. */
+    /** Updates the total size of all records so far. */
     void logIs(long bytes) {
         paused &= bytes == logBytes;
         logBytes = bytes;
@@ -38,7 +39,7 @@ final class SnapshotSchedule {
         paused = nowNanos - grownNanos >= PAUSE_NANOS;
     }
 
-    /** The records so far no longer count. */
+    /** Starts counting from the current size of the log. */
     void restart() {
         countedFrom = logBytes;
     }

@@ -18,34 +18,40 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends snapshots to peers, one at a time to each. Used on the loop lane; chunks are read on the
- * background lane.
+ * Sends snapshots to lagging peers, at most one to each peer at a time. Used on the loop lane;
+ * chunks are read on the background lane.
  *
  * @param <M> the core's messages
  */
 final class SnapshotSender<M> {
 
-    /** How much is sent for one request. */
+    /** The number of bytes sent in response to one request. */
     static final int WINDOW_BYTES = 2 << 20;
 
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotSender.class);
     private static final int CHUNK_BYTES_MAX = 256 << 10;
 
-    /** Time for a peer to give up a replaced snapshot, and to begin with the new one. */
+    /**
+     * The time that a peer needs to abort the transfer of a replaced snapshot and start on the new
+     * one.
+     */
     private static final long RESTART_NANOS = 2 * SnapshotReceiver.GIVE_UP_NANOS;
 
-    private static final class Sending {
+    private static final class Outgoing {
         private final SnapshotInfo snapshot;
         private final Bytes announcement;
 
-        /** What the peer fetches. Null while a checkpoint is exported. */
+        /**
+         * The snapshot in the form that the peer fetches; null while a checkpoint is being
+         * exported.
+         */
         private @Nullable SnapshotInfo stream;
 
         private long heardNanos;
         private long offeredNanos;
         private boolean fetched;
 
-        Sending(SnapshotInfo snapshot, Bytes announcement, long nowNanos) {
+        Outgoing(SnapshotInfo snapshot, Bytes announcement, long nowNanos) {
             this.snapshot = snapshot;
             this.announcement = announcement;
             this.heardNanos = nowNanos;
@@ -57,13 +63,13 @@ final class SnapshotSender<M> {
     private final Outbox<M> outbox;
     private final int chunkBytes;
     private final Consumer<Input<M>> step;
-    private final Map<NodeId, Sending> sendings = new TreeMap<>();
+    private final Map<NodeId, Outgoing> transfers = new TreeMap<>();
 
-    /** When a new snapshot last broke a transfer; empty if that is long ago. */
+    /** When a new snapshot last interrupted a transfer; empty after {@link #RESTART_NANOS}. */
     private OptionalLong brokenNanos = OptionalLong.empty();
 
     /**
-     * @param step gives an input to the core
+     * @param step passes an input to the core
      */
     SnapshotSender(
             SnapshotStore store,
@@ -80,34 +86,34 @@ final class SnapshotSender<M> {
         this.step = step;
     }
 
-    /** Offers a snapshot, unless one is on its way to that peer. */
+    /** Offers a snapshot, unless a transfer to that peer is in progress. */
     void offer(NodeId to, SnapshotInfo snapshot, Bytes announcement) {
-        if (sendings.containsKey(to)) {
+        if (transfers.containsKey(to)) {
             return;
         }
-        Sending sending = new Sending(snapshot, announcement, lanes.nanoTime());
-        sendings.put(to, sending);
-        sendOffer(to, sending);
+        Outgoing outgoing = new Outgoing(snapshot, announcement, lanes.nanoTime());
+        transfers.put(to, outgoing);
+        sendOffer(to, outgoing);
     }
 
-    private void sendOffer(NodeId to, Sending sending) {
-        sending.offeredNanos = lanes.nanoTime();
-        if (sending.stream == null && isCurrent(sending.snapshot)) {
-            sending.stream =
+    private void sendOffer(NodeId to, Outgoing outgoing) {
+        outgoing.offeredNanos = lanes.nanoTime();
+        if (outgoing.stream == null && isCurrent(outgoing.snapshot)) {
+            outgoing.stream =
                     store.transferable()
-                            .filter(stream -> stream.position() == sending.snapshot.position())
+                            .filter(stream -> stream.position() == outgoing.snapshot.position())
                             .orElse(null);
             if (store.isExporting()) {
-                sending.heardNanos = lanes.nanoTime();
+                outgoing.heardNanos = lanes.nanoTime();
             }
         }
-        if (sending.stream != null) {
+        if (outgoing.stream != null) {
             outbox.send(
                     Channel.BULK,
                     to,
                     HostMessages.OFFER,
                     HostMessages.offer(
-                            new HostMessages.Offer(sending.stream, sending.announcement)));
+                            new HostMessages.Offer(outgoing.stream, outgoing.announcement)));
         }
     }
 
@@ -115,38 +121,44 @@ final class SnapshotSender<M> {
         return store.current().equals(Optional.of(snapshot));
     }
 
-    /** Whether a peer is fetching a snapshot. Each batch asks, and mostly nothing is being sent. */
+    /**
+     * Whether a peer is fetching a snapshot. Called for every batch, so the idle case avoids the
+     * stream.
+     */
     boolean isFetched() {
-        return !sendings.isEmpty()
-                && sendings.values().stream().anyMatch(sending -> sending.fetched);
+        return !transfers.isEmpty()
+                && transfers.values().stream().anyMatch(outgoing -> outgoing.fetched);
     }
 
-    /** A new snapshot is current, so running transfers and exports cannot finish. */
+    /**
+     * Called when a new snapshot replaces the current one, which interrupts transfers and exports.
+     */
     void onReplaced() {
-        if (sendings.values().stream()
-                .anyMatch(sending -> sending.fetched || sending.stream == null)) {
+        if (transfers.values().stream()
+                .anyMatch(outgoing -> outgoing.fetched || outgoing.stream == null)) {
             brokenNanos = OptionalLong.of(lanes.nanoTime());
         }
     }
 
     /**
-     * Whether a peer is fetching a snapshot, or is about to: after an export or a broken transfer.
+     * Whether a new snapshot should wait: a peer is fetching the current one, or is about to after
+     * an export or an interrupted transfer.
      */
     boolean isNeeded() {
         return brokenNanos.isPresent() || isFetched() || store.isExporting();
     }
 
     void onFetch(NodeId from, HostMessages.Fetch fetch) {
-        Sending sending = sendings.get(from);
-        if (sending == null
-                || sending.stream == null
-                || sending.snapshot.position() != fetch.position()
-                || !outbox.mayTell(from)) {
+        Outgoing outgoing = transfers.get(from);
+        if (outgoing == null
+                || outgoing.stream == null
+                || outgoing.snapshot.position() != fetch.position()
+                || !outbox.maySendTo(from)) {
             return;
         }
-        sending.heardNanos = lanes.nanoTime();
-        sending.fetched = true;
-        SnapshotInfo snapshot = sending.stream;
+        outgoing.heardNanos = lanes.nanoTime();
+        outgoing.fetched = true;
+        SnapshotInfo snapshot = outgoing.stream;
         if (fetch.offset() < 0 || fetch.offset() > snapshot.size()) {
             return;
         }
@@ -162,7 +174,7 @@ final class SnapshotSender<M> {
                 Bytes bytes = store.read(snapshot, offset, size);
                 Invariant.check(
                         !bytes.isEmpty() && bytes.size() <= size,
-                        "the store gave %d bytes of a snapshot, and %d were asked for",
+                        "the store returned %d bytes of a snapshot, but %d were requested",
                         bytes.size(),
                         size);
                 HostMessages.Chunk chunk =
@@ -171,17 +183,17 @@ final class SnapshotSender<M> {
                 offset += bytes.size();
             }
         } catch (IOException e) {
-            // The receiver gets no more, and the transfer ends by its deadline.
+            // The receiver gets no more chunks, so the transfer times out.
             LOG.warn("snapshot {} for node {}: {}", snapshot.position(), to, e.getMessage());
         }
     }
 
-    /** The receiver has the whole snapshot, or refuses it. */
+    /** Ends a transfer that the receiver has completed or declined, or that has timed out. */
     void onEnd(NodeId from, long position, boolean complete) {
-        Sending sending = sendings.get(from);
-        if (sending != null && sending.snapshot.position() == position) {
-            sendings.remove(from);
-            step.accept(new Input.SnapshotSent<>(from, sending.snapshot, complete));
+        Outgoing outgoing = transfers.get(from);
+        if (outgoing != null && outgoing.snapshot.position() == position) {
+            transfers.remove(from);
+            step.accept(new Input.SnapshotSent<>(from, outgoing.snapshot, complete));
         }
     }
 
@@ -190,17 +202,17 @@ final class SnapshotSender<M> {
         if (brokenNanos.isPresent() && now - brokenNanos.getAsLong() > RESTART_NANOS) {
             brokenNanos = OptionalLong.empty();
         }
-        Map<NodeId, Sending> over = new TreeMap<>();
-        sendings.forEach(
-                (to, sending) -> {
-                    boolean isReplaced = sending.stream == null && !isCurrent(sending.snapshot);
-                    if (isReplaced || now - sending.heardNanos > SnapshotReceiver.GIVE_UP_NANOS) {
-                        over.put(to, sending);
-                    } else if (!sending.fetched
-                            && now - sending.offeredNanos > SnapshotReceiver.RETRY_NANOS) {
-                        sendOffer(to, sending);
+        Map<NodeId, Outgoing> over = new TreeMap<>();
+        transfers.forEach(
+                (to, outgoing) -> {
+                    boolean isReplaced = outgoing.stream == null && !isCurrent(outgoing.snapshot);
+                    if (isReplaced || now - outgoing.heardNanos > SnapshotReceiver.GIVE_UP_NANOS) {
+                        over.put(to, outgoing);
+                    } else if (!outgoing.fetched
+                            && now - outgoing.offeredNanos > SnapshotReceiver.RETRY_NANOS) {
+                        sendOffer(to, outgoing);
                     }
                 });
-        over.forEach((to, sending) -> onEnd(to, sending.snapshot.position(), false));
+        over.forEach((to, outgoing) -> onEnd(to, outgoing.snapshot.position(), false));
     }
 }

@@ -18,29 +18,32 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes snapshots of this node's own state: fixes it on the apply lane, gets the core's header on
- * the loop lane, writes both on the background lane. One at a time; requests during that time get
- * the same snapshot.
+ * Takes snapshots of this node's state. It captures the state on the apply lane, gets the core's
+ * header on the loop lane, and writes both on the background lane. Only one snapshot is taken at a
+ * time; requests that arrive meanwhile share its result.
  */
 final class SnapshotTaker {
 
     private static final int BUFFER_BYTES = 1 << 13;
 
-    /** The services of the replica for the taker. */
+    /** Callbacks to the replica. */
     interface Host {
         /** Runs {@code action} on the loop lane. */
         void onLoop(Runnable action);
 
-        /** On the loop lane: the core's header for a snapshot at this position. */
+        /** Returns the core's header for a snapshot at this position. Called on the loop lane. */
         Bytes headerFor(long position);
 
-        /** On the loop lane: this snapshot is durable and current. */
+        /** Reports that the snapshot is durable and current. Called on the loop lane. */
         void snapshotTaken(SnapshotInfo snapshot);
 
-        /** On the loop lane: no snapshot was taken. State and older snapshot are unchanged. */
+        /**
+         * Reports that no snapshot could be taken; the state and the previous snapshot are
+         * unchanged. Called on the loop lane.
+         */
         void snapshotFailed(ConsensusError why);
 
-        /** Any lane: the state machine threw. */
+        /** Reports that the state machine threw an exception. Called on any lane. */
         void stateMachineFailed(ConsensusError why);
     }
 
@@ -66,7 +69,8 @@ final class SnapshotTaker {
     }
 
     /**
-     * On the loop lane: another snapshot is current, unless a newer one was taken in the meantime.
+     * Records a recovered or installed snapshot as current, unless a newer one was taken meanwhile.
+     * Loop lane only.
      */
     void currentIs(SnapshotInfo snapshot) {
         if (snapshot.position() >= position()) {
@@ -93,8 +97,8 @@ final class SnapshotTaker {
     }
 
     /**
-     * Completes {@code outcome} with the position of a snapshot that contains everything that is
-     * applied.
+     * Takes a snapshot, or joins the one in progress, and completes {@code outcome} with its
+     * position.
      */
     void take(@Nullable CompletableFuture<Long> outcome) {
         if (outcome != null) {
@@ -122,7 +126,7 @@ final class SnapshotTaker {
     private void prepared(StateSnapshot prepared) {
         long position = prepared.position();
         if (position < position() || (position == position() && !store.isDamaged())) {
-            letGo(prepared);
+            closeState(prepared);
             done(position());
             return;
         }
@@ -145,7 +149,7 @@ final class SnapshotTaker {
                         host.onLoop(() -> failed(why));
                     });
         } finally {
-            letGo(prepared);
+            closeState(prepared);
         }
     }
 
@@ -157,7 +161,7 @@ final class SnapshotTaker {
                 published == null ? 0 : published.position());
     }
 
-    /** Returns nothing if a newer snapshot has come from a peer. */
+    /** Writes and publishes the snapshot. Returns null if a peer's snapshot has superseded it. */
     private @Nullable SnapshotInfo publish(StateSnapshot prepared, Bytes header)
             throws IOException {
         long position = prepared.position();
@@ -218,35 +222,38 @@ final class SnapshotTaker {
     }
 
     private List<CompletableFuture<Long>> takeWaiting() {
-        List<CompletableFuture<Long>> asked = new ArrayList<>(waiting);
+        List<CompletableFuture<Long>> outcomes = new ArrayList<>(waiting);
         waiting.clear();
-        return asked;
+        return outcomes;
     }
 
-    private void letGo(StateSnapshot prepared) {
+    private void closeState(StateSnapshot prepared) {
         held = null;
         prepared.close();
     }
 
-    /** Makes the writing of a snapshot end soon. Any thread. */
+    /** Cancels the snapshot that is being written. May be called on any thread. */
     void stop() {
         closed = true;
     }
 
-    /** After the lanes ended: lets go of a state that was not written. */
+    /** Closes a captured state that was never written. Call it after the lanes are closed. */
     void close() {
         StateSnapshot left = held;
         if (left != null) {
-            letGo(left);
+            closeState(left);
         }
     }
 
-    /** Ends the requests that are open. */
+    /** Fails all pending snapshot requests. */
     void refuseAll(ConsensusError why) {
         takeWaiting().forEach(outcome -> outcome.completeExceptionally(why.asException()));
     }
 
-    /** Refuses to write on when the engine closes, so that closing need not wait. */
+    /**
+     * A stream that fails once the engine is closing, so that closing need not wait for a large
+     * snapshot.
+     */
     private final class Stoppable extends FilterOutputStream {
         Stoppable(OutputStream out) {
             super(out);

@@ -43,7 +43,7 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
     private final List<AcceptedOffer> accepted = new ArrayList<>();
     private final SnapshotSchedule schedule = new SnapshotSchedule();
 
-    /** The core has asked for a snapshot that has not begun yet. */
+    /** Whether the core has requested a snapshot that has not started yet. */
     private boolean wanted;
 
     Snapshots(
@@ -74,7 +74,10 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
         return taker.position();
     }
 
-    /** At the start: state machine and core begin with the current snapshot, if there is one. */
+    /**
+     * Restores the core, and the state machine if it is behind, from the current snapshot, if there
+     * is one.
+     */
     void recover() {
         store.current().ifPresent(this::recoverFrom);
     }
@@ -128,9 +131,9 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
     }
 
     /**
-     * Carries out the effects of the batch that concern snapshots.
+     * Executes the batch's snapshot effects, and starts a snapshot if one is due.
      *
-     * @param logBytes the size of all records so far
+     * @param logBytes the total size of all records so far
      */
     void flush(long logBytes) {
         for (EffectBatch.SnapshotOffer<M> offer : effects.offers) {
@@ -144,7 +147,8 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
         accepted.clear();
         schedule.logIs(logBytes);
         if (sender.isFetched()) {
-            // A new snapshot would end the transfer, and drop the log that its receiver needs next.
+            // A new snapshot would abort the transfer, and drop the log that the receiver needs
+            // next.
             schedule.restart();
         }
         wanted |= effects.snapshotWanted;
@@ -156,7 +160,10 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
         }
     }
 
-    /** A snapshot that is being written lacks the newest records, so the next one waits for it. */
+    /**
+     * Whether the log's size calls for a snapshot. Never true while one is being written: joining
+     * that snapshot would not cover the newest records.
+     */
     private boolean isDue() {
         return !taker.isBusy() && schedule.isDue(taker.writtenBytes());
     }
@@ -164,10 +171,10 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
     // ---- messages of other hosts ----
 
     /**
-     * Reads a message.
+     * Decodes a snapshot message.
      *
-     * @return the task that it requests, to be run at once
-     * @throws IllegalArgumentException if it is no message about snapshots
+     * @return the task that handles the message, which the caller runs at once
+     * @throws IllegalArgumentException if the message is malformed or of another kind
      */
     Runnable read(NodeId from, int kind, Bytes payload) {
         switch (kind) {
@@ -202,7 +209,7 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
         }
     }
 
-    // ---- reports of taker and receiver ----
+    // ---- callbacks of SnapshotTaker and SnapshotReceiver ----
 
     @Override
     public void onLoop(Runnable action) {
@@ -238,7 +245,7 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
     public void snapshotInstalled(NodeId from, SnapshotInfo snapshot) {
         taker.currentIs(snapshot);
         pipeline.restoredTo(snapshot.position());
-        // After the earlier decisions of this batch.
+        // Queued as an effect, so that it follows the earlier decisions of this batch.
         effects.jumpTo(snapshot.position());
         effects.event(
                 EngineEvent.Kind.SNAPSHOT_INSTALLED,
@@ -252,21 +259,21 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
         loop.onLoop(() -> loop.stopFor(why.asException()));
     }
 
-    // ---- the end ----
+    // ---- stopping ----
 
-    /** The replica has failed or is closed: nothing more is taken, sent or received. */
+    /** Cancels snapshots and fails their requests, because the replica has failed or is closed. */
     void refuseAll(ConsensusError why) {
         accepted.clear();
         taker.stop();
         taker.refuseAll(why);
     }
 
-    /** Makes the writing of a snapshot end soon. Any thread. */
+    /** Cancels the snapshot that is being written. May be called on any thread. */
     void stop() {
         taker.stop();
     }
 
-    /** After the lanes ended. */
+    /** Frees all resources. Call it after the lanes are closed. */
     void close() {
         taker.close();
         receiver.close();

@@ -14,8 +14,9 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * The public state of a replica: its health, its status, an explanation and events. Written on the
- * loop lane, read by any thread. A core is asked for its status once a millisecond at most.
+ * Publishes a replica's health, status, explanation and events. Written on the loop lane, and read
+ * by any thread. Unless a batch has a tick or an event, the core's status is polled at most once a
+ * millisecond.
  */
 final class StatusBoard {
 
@@ -34,9 +35,9 @@ final class StatusBoard {
 
     private long statusNanos;
     private long explanationNanos;
-    private long decidedTold;
-    private long decidedToldNanos;
-    private Announcements announcements;
+    private long publishedDecided;
+    private long publishedDecidedNanos;
+    private StatusChanges changes;
     private volatile CoreStatus coreStatus;
     private volatile String quorum;
     private volatile Health health = Health.STARTING;
@@ -64,22 +65,22 @@ final class StatusBoard {
         this.snapshotPosition = snapshotPosition;
         this.listener = listener;
         this.coreStatus = core.status();
-        this.announcements = new Announcements(coreStatus);
+        this.changes = new StatusChanges(coreStatus);
         this.quorum = core.quorum();
         this.status = compose();
         this.explanation = "node " + context.self() + " is starting";
     }
 
-    // ---- the life of the replica ----
+    // ---- lifecycle ----
 
     void running() {
         health = Health.RUNNING;
         statusNanos = clock.nanoTime() - STATUS_AGE_NANOS;
         explanationNanos = clock.nanoTime() - EXPLANATION_AGE_NANOS;
-        decidedToldNanos = statusNanos;
+        publishedDecidedNanos = statusNanos;
         CoreStatus begun = core.status();
-        decidedTold = begun.decided();
-        announcements = new Announcements(begun);
+        publishedDecided = begun.decided();
+        changes = new StatusChanges(begun);
     }
 
     void failed(ConsensusError error) {
@@ -99,32 +100,32 @@ final class StatusBoard {
         return health == Health.RUNNING;
     }
 
-    /** Why a request is refused by a replica that does not run. */
+    /** The error for requests to a replica that has failed or is closed. */
     ConsensusError whyStopped() {
         return failure.orElseGet(ConsensusError.Closed::new);
     }
 
     // ---- the loop lane ----
 
-    /** The status of the core, as old as the board may be. */
+    /** The core's status as of the last {@link #refresh}. */
     CoreStatus core() {
         return coreStatus;
     }
 
-    /** The quorum rule. Any thread may call it. */
+    /** The description of the quorum rule. May be called on any thread. */
     String quorum() {
         return quorum;
     }
 
-    /** Time has passed: the next {@link #refresh} asks the core. */
-    void outdate() {
+    /** Forces the next {@link #refresh} to poll the core. */
+    void invalidate() {
         statusNanos = clock.nanoTime() - STATUS_AGE_NANOS;
     }
 
     /**
-     * Asks the core for its status, if that is due.
+     * Polls the core's status if the cached one is too old.
      *
-     * @param changed whether something happened that people should see at once
+     * @param changed whether the batch has events, in which case the status is refreshed at once
      */
     void refresh(boolean changed) {
         long now = clock.nanoTime();
@@ -160,7 +161,7 @@ final class StatusBoard {
                 failure);
     }
 
-    /** A core counts ticks. */
+    /** Converts each peer's time since the last contact from ticks to milliseconds. */
     private List<EngineStatus.Peer> inMillis(List<EngineStatus.Peer> peers) {
         long tickNanos = spec.tick().toNanos();
         List<EngineStatus.Peer> converted = new ArrayList<>(peers.size());
@@ -172,7 +173,7 @@ final class StatusBoard {
         return converted;
     }
 
-    void tell(EngineEvent.Kind kind, long position, String detail) {
+    void publish(EngineEvent.Kind kind, long position, String detail) {
         CoreStatus now = coreStatus;
         listener.accept(
                 new EngineEvent(
@@ -186,29 +187,34 @@ final class StatusBoard {
     }
 
     /**
-     * Reports the events of a batch, and what else has changed in the status.
+     * Publishes the events of a batch, and events for other changes in the status.
      *
-     * @param told the core's own events
+     * @param events the events that the core emitted
      */
-    void tellAll(List<EffectBatch.Told> told) {
-        for (EffectBatch.Told event : told) {
-            if (announcements.isNews(event.kind(), coreStatus)) {
-                tell(event.kind(), event.position(), event.detail());
+    void publishAll(List<EffectBatch.Event> events) {
+        for (EffectBatch.Event event : events) {
+            if (changes.isNew(event.kind(), coreStatus)) {
+                publish(event.kind(), event.position(), event.detail());
             }
         }
-        announcements.tellChanges(
-                coreStatus, (kind, detail) -> tell(kind, coreStatus.decided(), detail));
-        tellDecided();
+        changes.publishChanges(
+                coreStatus, (kind, detail) -> publish(kind, coreStatus.decided(), detail));
+        publishDecided();
     }
 
-    /** Reports the decisions since the last such event in one event, once a second at most. */
-    private void tellDecided() {
+    /**
+     * Publishes one event for all decisions since the previous such event, at most once a second.
+     */
+    private void publishDecided() {
         long now = clock.nanoTime();
         long decided = coreStatus.decided();
-        if (decided > decidedTold && now - decidedToldNanos >= DECIDED_EVERY_NANOS) {
-            tell(EngineEvent.Kind.DECIDED, decided, "decided from " + (decidedTold + 1) + " on");
-            decidedTold = decided;
-            decidedToldNanos = now;
+        if (decided > publishedDecided && now - publishedDecidedNanos >= DECIDED_EVERY_NANOS) {
+            publish(
+                    EngineEvent.Kind.DECIDED,
+                    decided,
+                    "decided from " + (publishedDecided + 1) + " on");
+            publishedDecided = decided;
+            publishedDecidedNanos = now;
         }
     }
 

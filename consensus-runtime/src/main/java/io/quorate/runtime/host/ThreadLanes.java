@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Lanes that have a thread each. */
+/** The production {@link Lanes}, with one thread for each lane. */
 final class ThreadLanes implements Lanes {
 
     private static final Logger LOG = LoggerFactory.getLogger(ThreadLanes.class);
@@ -62,7 +62,7 @@ final class ThreadLanes implements Lanes {
         try {
             loop.schedule(() -> runOpen(task), delayNanos, TimeUnit.NANOSECONDS);
         } catch (RejectedExecutionException e) {
-            // Closed: dropped, as the contract says.
+            // The lanes are closed, so the task is dropped.
         }
     }
 
@@ -85,7 +85,7 @@ final class ThreadLanes implements Lanes {
         try {
             lane.execute(() -> runOpen(task));
         } catch (RejectedExecutionException e) {
-            // Closed: dropped, as the contract says.
+            // The lanes are closed, so the task is dropped.
         }
     }
 
@@ -102,9 +102,9 @@ final class ThreadLanes implements Lanes {
     }
 
     /**
-     * Interrupts nothing: an interrupt would close the files that a task uses. Waiting tasks stay
-     * in the queues, run, and do nothing: a thread whose queue is emptied between two of its checks
-     * would wait for ever.
+     * Stops the threads without interrupting them, because an interrupt would close the file that a
+     * task is using. Queued tasks run as no-ops instead of being removed: emptying a queue under an
+     * executor thread that has just seen it non-empty would block that thread forever.
      */
     @Override
     public void close() {

@@ -1,14 +1,16 @@
 package io.quorate.runtime.host;
 
 /**
- * Decides when a core gets its ticks. An idle replica sleeps through the ticks that may be delayed,
- * and gives them before the next input: a core that gets an input has got all ticks until then.
+ * Decides when a core receives its ticks. An idle replica sleeps through the ticks that the core
+ * allows to be postponed, and delivers them before the next input.
  *
- * <p>Invariant: {@code n} ticks after an input, at least the time of {@code n - 1} ticks has
- * passed. Leases that a peer measures in its ticks rely on that.
+ * <p>Invariant: when a core has received {@code n} ticks after an input, at least {@code n - 1}
+ * tick intervals have passed. A leader's lease relies on this, because followers count their
+ * promises in ticks.
  *
- * <p>Invariant: a node that was held up gets no more ticks at once than it would have slept
- * through. It must not conclude that its peers were silent while it did not listen.
+ * <p>Invariant: after a pause, such as a long garbage collection, a core receives no more ticks at
+ * once than it allowed to be postponed. So it does not blame its peers for the time in which it was
+ * not running.
  */
 final class Ticks {
 
@@ -19,16 +21,16 @@ final class Ticks {
     /** The time at which the newest tick was due. */
     private long newestNanos;
 
-    /** How many ticks may be given at once. */
+    /** The maximum number of ticks to deliver at once. */
     private long ahead = 1;
 
-    /** Whether there is a timer. */
+    /** Whether a wake-up timer is pending. */
     private boolean armed;
 
     private long armedNanos;
 
     /**
-     * @param wake ends the sleep: gives the loop lane something to do
+     * @param wake starts a batch on the loop lane, which delivers the due ticks
      */
     Ticks(Lanes lanes, long tickNanos, Runnable wake) {
         this.lanes = lanes;
@@ -42,7 +44,8 @@ final class Ticks {
     }
 
     /**
-     * The number of ticks that the core gets now. Call this once the inputs of the batch are known.
+     * Returns and consumes the ticks that are due. Call it after the inputs of the batch have been
+     * dequeued.
      */
     synchronized long due() {
         long now = lanes.nanoTime();
@@ -56,9 +59,9 @@ final class Ticks {
     }
 
     /**
-     * Wakes up in time.
+     * Sets the timer for the first tick that may not be postponed.
      *
-     * @param quiet how many upcoming ticks may be delayed
+     * @param quiet how many upcoming ticks may be postponed
      */
     synchronized void sleep(long quiet) {
         ahead = quiet + 1;
@@ -78,7 +81,7 @@ final class Ticks {
         lanes.loopAfter(Math.max(0, atNanos - lanes.nanoTime()), () -> fired(atNanos));
     }
 
-    /** A timer that another one has overtaken does nothing. */
+    /** Handles a timer. A timer that a newer one has superseded does nothing. */
     private void fired(long atNanos) {
         synchronized (this) {
             if (!armed || armedNanos != atNanos) {

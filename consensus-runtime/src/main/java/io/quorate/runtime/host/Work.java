@@ -2,18 +2,21 @@ package io.quorate.runtime.host;
 
 import io.quorate.api.ConsensusError;
 
-/** Something for the loop lane to do. Either {@link #run} is called, or {@link #refuse}. */
+/**
+ * An item in the loop lane's mailbox. Exactly one of {@link #run} and {@link #refuse} is called.
+ */
 interface Work {
 
-    /** Does it, on the loop lane. */
+    /** Performs the work, on the loop lane. */
     void run();
 
     /**
-     * The replica has stopped: refuses the request, which had no effect. Any thread may call it.
+     * Refuses the work because the replica has stopped; it had no effect. May be called on any
+     * thread.
      */
     void refuse(ConsensusError why);
 
-    /** Something that no caller waits for. */
+    /** Work that no caller waits for, so it can be dropped silently. */
     @FunctionalInterface
     interface Notice extends Work {
         @Override

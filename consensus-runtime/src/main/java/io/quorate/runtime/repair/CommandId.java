@@ -5,7 +5,7 @@ import io.quorate.api.LogFormat;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Names a command of one log, the same on all nodes. */
+/** Identifies a command within one log. The same ID means the same command on all nodes. */
 record CommandId(long position, long epoch) implements Comparable<CommandId> {
 
     /** The commands in a record, in order. */

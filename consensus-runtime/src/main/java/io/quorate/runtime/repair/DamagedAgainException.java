@@ -2,7 +2,7 @@ package io.quorate.runtime.repair;
 
 import java.io.IOException;
 
-/** A command was damaged while the log was being repaired. The repair has to begin again. */
+/** A local copy of a command was damaged during the repair, so the repair must restart. */
 final class DamagedAgainException extends IOException {
 
     private static final long serialVersionUID = 1;

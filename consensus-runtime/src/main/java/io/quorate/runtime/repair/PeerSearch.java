@@ -13,36 +13,40 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Completes the plan of one log. It searches the logs of all peers for the missing commands; if
- * they have none of them, it fetches a snapshot that makes them unnecessary.
+ * Fetches what the {@link RepairPlan} of one log is missing. It searches the logs of all peers for
+ * the missing commands. If no peer has them, it fetches a snapshot that covers them.
  */
 final class PeerSearch {
 
-    private static final long REPEAT_NANOS = 300_000_000L;
-
-    /** The time for a silent peer to deliver commands, which cost less than a snapshot. */
-    private static final long PATIENCE_NANOS = 3_000_000_000L;
-
-    private static final long REST_NANOS_MAX = 120_000_000_000L;
+    private static final long RETRY_NANOS = 300_000_000L;
 
     /**
-     * The search in the log of one peer. At the end it rests, longer each time, and begins again.
-     * Meanwhile it asks only for a snapshot, which costs the peer no read.
+     * How long to wait for commands from an unresponsive peer before fetching a snapshot, which
+     * costs more.
+     */
+    private static final long PEER_TIMEOUT_NANOS = 3_000_000_000L;
+
+    private static final long BACKOFF_NANOS_MAX = 120_000_000_000L;
+
+    /**
+     * The progress of the search in one peer's log. After reaching the end of that log, the search
+     * backs off exponentially and then restarts. During the back-off it requests only a snapshot,
+     * which does not make the peer read its log.
      */
     private static final class Cursor {
         private long lsn;
         private long dueNanos;
-        private long pauseNanos = REPEAT_NANOS;
+        private long pauseNanos = RETRY_NANOS;
         private boolean hasEnded;
-        private boolean isResting;
+        private boolean isBackingOff;
         private long endNanos;
-        private long restNanos;
+        private long backoffNanos;
 
-        void rest(long now) {
-            if (!isResting) {
-                isResting = true;
+        void backOff(long now) {
+            if (!isBackingOff) {
+                isBackingOff = true;
                 endNanos = now;
-                restNanos = Math.min(Math.max(REPEAT_NANOS, 2 * restNanos), REST_NANOS_MAX);
+                backoffNanos = Math.min(Math.max(RETRY_NANOS, 2 * backoffNanos), BACKOFF_NANOS_MAX);
             }
         }
     }
@@ -53,16 +57,16 @@ final class PeerSearch {
     private final Map<NodeId, Cursor> cursors = new TreeMap<>();
     private @Nullable SnapshotFetch fetch;
     private String fetchedSnapshot = "";
-    private long gainNanos;
+    private long progressNanos;
 
     PeerSearch(RepairPlan plan, RepairLink link, List<NodeId> peers, Consumer<String> progress) {
         this.plan = plan;
         this.link = link;
         this.progress = progress;
-        this.gainNanos = link.lanes().nanoTime();
+        this.progressNanos = link.lanes().nanoTime();
         for (NodeId peer : peers) {
             Cursor cursor = new Cursor();
-            cursor.dueNanos = gainNanos;
+            cursor.dueNanos = progressNanos;
             cursors.put(peer, cursor);
         }
     }
@@ -71,7 +75,7 @@ final class PeerSearch {
         return plan;
     }
 
-    /** The data that came from peers, for people. */
+    /** Describes the data fetched from peers, for the operator. */
     List<String> fetched() {
         int count = plan.fetchedCount();
         return Stream.of(
@@ -93,7 +97,7 @@ final class PeerSearch {
         if (running != null) {
             onSnapshot(running.from(), () -> advance(running));
         } else if (!plan.isComplete()) {
-            cursors.forEach(this::ask);
+            cursors.forEach(this::requestIfDue);
         }
     }
 
@@ -101,23 +105,23 @@ final class PeerSearch {
         if (running.advance()) {
             fetchedSnapshot = running.toString();
             fetch = null;
-            plan.renew();
-            endRests();
+            plan.replan();
+            resetBackoffs();
         }
     }
 
-    private void ask(NodeId peer, Cursor cursor) {
+    private void requestIfDue(NodeId peer, Cursor cursor) {
         long now = link.lanes().nanoTime();
         if (now - cursor.dueNanos >= 0) {
-            cursor.dueNanos = now + REPEAT_NANOS;
-            cursor.isResting &= cursor.lsn == 0 && now - cursor.endNanos < cursor.restNanos;
+            cursor.dueNanos = now + RETRY_NANOS;
+            cursor.isBackingOff &= cursor.lsn == 0 && now - cursor.endNanos < cursor.backoffNanos;
             link.send(
                     peer,
                     new RepairMessage.Search(
                             plan.log(),
                             cursor.lsn,
                             wantsSnapshot() ? plan.snapshotMin() : 0,
-                            cursor.isResting ? List.of() : plan.missingRuns()));
+                            cursor.isBackingOff ? List.of() : plan.missingRuns()));
         }
     }
 
@@ -125,21 +129,21 @@ final class PeerSearch {
         long ended = cursors.values().stream().filter(cursor -> cursor.hasEnded).count();
         return plan.lacksSnapshot()
                 || ended == cursors.size()
-                || (ended > 0 && link.lanes().nanoTime() - gainNanos > PATIENCE_NANOS);
+                || (ended > 0 && link.lanes().nanoTime() - progressNanos > PEER_TIMEOUT_NANOS);
     }
 
-    void take(NodeId from, RepairMessage message) throws IOException {
+    void receive(NodeId from, RepairMessage message) throws IOException {
         Cursor cursor = cursors.get(from);
         SnapshotFetch running = fetch;
         if (cursor == null || message.log() != plan.log()) {
             return;
         }
-        if (running != null && message instanceof RepairMessage.Piece piece) {
-            onSnapshot(from, () -> running.take(from, piece));
+        if (running != null && message instanceof RepairMessage.Chunk chunk) {
+            onSnapshot(from, () -> running.take(from, chunk));
         } else if (running == null
                 && message instanceof RepairMessage.Found found
                 && found.fromLsn() == cursor.lsn) {
-            takeCommands(cursor, found);
+            storeCommands(cursor, found);
             found.snapshot()
                     .filter(
                             offer ->
@@ -150,28 +154,31 @@ final class PeerSearch {
         }
     }
 
-    private void takeCommands(Cursor cursor, RepairMessage.Found found) throws IOException {
+    private void storeCommands(Cursor cursor, RepairMessage.Found found) throws IOException {
         long now = link.lanes().nanoTime();
         for (Map.Entry<CommandId, Bytes> command : found.commands().entrySet()) {
             if (plan.take(command.getKey(), command.getValue())) {
-                gainNanos = now;
-                endRests();
+                progressNanos = now;
+                resetBackoffs();
             }
         }
         cursor.lsn = found.nextLsn();
         cursor.dueNanos = now;
         if (cursor.lsn == 0) {
-            gainNanos = cursor.hasEnded ? gainNanos : now;
+            progressNanos = cursor.hasEnded ? progressNanos : now;
             cursor.hasEnded = true;
-            cursor.rest(now);
+            cursor.backOff(now);
             cursor.dueNanos += cursor.pauseNanos;
-            cursor.pauseNanos = Math.min(2 * cursor.pauseNanos, PATIENCE_NANOS);
+            cursor.pauseNanos = Math.min(2 * cursor.pauseNanos, PEER_TIMEOUT_NANOS);
         }
     }
 
-    /** A search names only the first missing commands, so a gain may bring up others. */
-    private void endRests() {
-        cursors.values().forEach(cursor -> cursor.restNanos = 0);
+    /**
+     * Restarts all searches. A request lists only the first missing commands, so after any progress
+     * the next request may list commands that no peer has searched for yet.
+     */
+    private void resetBackoffs() {
+        cursors.values().forEach(cursor -> cursor.backoffNanos = 0);
     }
 
     private void begin(NodeId from, SnapshotInfo offer) throws IOException {
@@ -183,14 +190,18 @@ final class PeerSearch {
         void run() throws IOException;
     }
 
-    /** A snapshot that fails is dropped, and other peers get their turn first. */
+    /**
+     * Runs a step of the snapshot transfer. On failure, aborts the transfer and delays the next
+     * request to that peer, so that other peers are tried first.
+     */
     private void onSnapshot(NodeId from, Step step) {
         try {
             step.run();
         } catch (IOException e) {
-            progress.accept("gives up the snapshot of node " + from + ": " + e.getMessage());
+            progress.accept(
+                    "aborts the snapshot transfer from node " + from + ": " + e.getMessage());
             Objects.requireNonNull(cursors.get(from)).dueNanos =
-                    link.lanes().nanoTime() + 2 * PATIENCE_NANOS;
+                    link.lanes().nanoTime() + 2 * PEER_TIMEOUT_NANOS;
             if (fetch != null) {
                 fetch.close();
                 fetch = null;

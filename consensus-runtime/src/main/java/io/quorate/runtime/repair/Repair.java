@@ -17,8 +17,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 /**
- * The repair of a storage, before any engine runs on it. Meanwhile the node only exchanges commands
- * and snapshots: it counts in no quorum. It waits as long as no peer has what it lacks.
+ * Repairs a damaged storage before any engine runs on it. During the repair, the node only
+ * exchanges commands and snapshots with its peers, and counts toward no quorum. It waits
+ * indefinitely until some peer has the missing data.
  */
 public final class Repair implements AutoCloseable {
 
@@ -27,38 +28,39 @@ public final class Repair implements AutoCloseable {
 
     private final DamagedStorage storage;
     private final RepairLink link;
-    private final Lender lender;
+    private final RepairSource source;
     private final Consumer<String> progress;
     private final List<PeerSearch> searches = new ArrayList<>();
     private final CompletableFuture<Optional<String>> outcome = new CompletableFuture<>();
     private long reportNanos;
 
     /**
-     * @param progress takes what the node does or waits for, as the rest of a sentence
+     * @param progress receives progress messages, each phrased to follow the node's name, such as
+     *     "asks its peers for ..."
      */
     public Repair(DamagedStorage storage, RepairLink link, Consumer<String> progress) {
         this.storage = storage;
         this.link = link;
         this.progress = progress;
-        this.lender = new Lender(storage, link);
+        this.source = new RepairSource(storage, link);
     }
 
     /**
-     * Begins the repair.
+     * Starts the repair.
      *
-     * @param damage the reason why the node did not start
-     * @param applied the position of the state machine; empty if its state is being replaced. That
-     *     state may be wrong, so no peer gets a snapshot of it
-     * @param configured asked as well as the members that the storage names
-     * @return completes on the loop lane: with the data that the repair took, for people; with
-     *     nothing if further damage calls for another repair; or with the failure of the disk
-     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Corrupt} if no repair
-     *     helps
+     * @param damage the error that prevented the node from starting
+     * @param applied the last applied position of the state machine; empty if the state is being
+     *     replaced. Such a state may be wrong, so this node then serves no snapshot to peers
+     * @param configured members to contact in addition to those found in the storage
+     * @return completes on the loop lane with a description of the data that the repair used; with
+     *     an empty value if new damage requires another repair; or exceptionally if the disk fails
+     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Corrupt} if the damage
+     *     cannot be repaired
      */
     public CompletionStage<Optional<String>> start(
             ConsensusError.Corrupt damage, OptionalLong applied, List<Member> configured) {
         if (applied.isEmpty()) {
-            lender.withholdSnapshots();
+            source.withholdSnapshots();
         }
         List<RepairPlan> plans = new ArrayList<>();
         storage.formats()
@@ -79,16 +81,20 @@ public final class Repair implements AutoCloseable {
             throw damage.asException();
         }
         if (open.isPresent() && peers.isEmpty()) {
-            throw storage.refusal("it lacks " + open.get().lack() + ", and the node has no peer");
+            throw storage.refusal(
+                    "it lacks " + open.get().describeMissing() + ", and the node has no peer");
         }
-        open.ifPresent(plan -> progress.accept("asks its peers for " + plan.lack()));
+        open.ifPresent(plan -> progress.accept("asks its peers for " + plan.describeMissing()));
         reportNanos = link.lanes().nanoTime();
         link.listen((from, message) -> run(() -> receive(from, message)));
         link.lanes().loop(this::tick);
         return outcome;
     }
 
-    /** The state is restored from the snapshot of the newest engine that has one with a state. */
+    /**
+     * Whether the state machine will be restored from this log's snapshot: the snapshot is ahead of
+     * the state, and no later generation has a non-empty snapshot.
+     */
     private boolean needsSnapshot(int log, long applied) {
         boolean hasNewer =
                 storage.formats().tailMap(log + 1).keySet().stream()
@@ -105,15 +111,18 @@ public final class Repair implements AutoCloseable {
         return searches.stream().filter(search -> !search.plan().isComplete()).findFirst();
     }
 
-    /** The position up to which a peer's snapshot would help; 0 if nothing is missing. */
+    /**
+     * The lowest position of a peer's snapshot that would supply the missing data; 0 if nothing is
+     * missing.
+     */
     public long awaitedPosition() {
         return incomplete().map(search -> search.plan().snapshotMin()).orElse(0L);
     }
 
     private void receive(NodeId from, RepairMessage message) throws IOException {
-        lender.answer(from, message);
+        source.respond(from, message);
         for (PeerSearch search : searches) {
-            search.take(from, message);
+            search.receive(from, message);
         }
     }
 
@@ -128,14 +137,14 @@ public final class Repair implements AutoCloseable {
         long now = link.lanes().nanoTime();
         if (now - reportNanos >= REPORT_NANOS) {
             reportNanos = now;
-            lender.endIdleLoans();
+            source.endIdleLoans();
             incomplete()
                     .filter(search -> !search.isFetchingSnapshot())
                     .ifPresent(
                             search ->
                                     progress.accept(
                                             "still waits for "
-                                                    + search.plan().lack()
+                                                    + search.plan().describeMissing()
                                                     + "; start the other members, with a version that repairs. If none has these data, replace this node or restore a backup"));
         }
     }
@@ -182,10 +191,10 @@ public final class Repair implements AutoCloseable {
                                 : String.join(" and ", fetched)));
     }
 
-    /** Ends the link's lanes. The storage and the transport stay open. */
+    /** Closes the link's lanes. The storage and the transport stay open. */
     @Override
     public void close() {
         link.close();
-        lender.close();
+        source.close();
     }
 }

@@ -2,9 +2,9 @@ package io.quorate.runtime.repair;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.SnapshotInfo;
+import io.quorate.runtime.repair.RepairMessage.Chunk;
 import io.quorate.runtime.repair.RepairMessage.Fetch;
 import io.quorate.runtime.repair.RepairMessage.Found;
-import io.quorate.runtime.repair.RepairMessage.Piece;
 import io.quorate.runtime.repair.RepairMessage.Run;
 import io.quorate.runtime.repair.RepairMessage.Search;
 import java.io.ByteArrayInputStream;
@@ -21,18 +21,18 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The bytes of a message: its log, a tag, and its fields in order, big-endian. Lists and bytes
- * follow their size.
+ * The wire format of a {@link RepairMessage}: the log number, a type tag, and the fields in order,
+ * big-endian. Lists and byte strings are prefixed with their length.
  */
 final class RepairCodec {
 
-    /** The bytes around each command. */
+    /** The encoded size of a command's position, epoch and length. */
     static final int COMMAND_OVERHEAD_BYTES = 2 * Long.BYTES + Integer.BYTES;
 
     private static final int SEARCH = 1;
     private static final int FOUND = 2;
     private static final int FETCH = 3;
-    private static final int PIECE = 4;
+    private static final int CHUNK = 4;
 
     private RepairCodec() {}
 
@@ -47,10 +47,10 @@ final class RepairCodec {
             } else if (message instanceof Fetch fetch) {
                 out.writeByte(FETCH);
                 writeLongs(out, fetch.position(), fetch.offset());
-            } else if (message instanceof Piece piece) {
-                out.writeByte(PIECE);
-                writeLongs(out, piece.position(), piece.offset());
-                writeBytes(out, piece.bytes());
+            } else if (message instanceof Chunk chunk) {
+                out.writeByte(CHUNK);
+                writeLongs(out, chunk.position(), chunk.offset());
+                writeBytes(out, chunk.bytes());
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -96,7 +96,7 @@ final class RepairCodec {
         bytes.writeTo(out);
     }
 
-    /** Empty if the bytes are no message. */
+    /** Decodes a message; empty if the bytes are malformed. */
     static Optional<RepairMessage> decode(Bytes bytes) {
         DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes.toByteArray()));
         try {
@@ -112,7 +112,7 @@ final class RepairCodec {
                                         readSnapshot(in),
                                         readCommands(in));
                         case FETCH -> new Fetch(log, in.readLong(), in.readLong());
-                        case PIECE -> new Piece(log, in.readLong(), in.readLong(), readBytes(in));
+                        case CHUNK -> new Chunk(log, in.readLong(), in.readLong(), readBytes(in));
                         default -> throw new IOException("unknown tag");
                     };
             return in.available() == 0 ? Optional.of(message) : Optional.empty();

@@ -6,6 +6,7 @@ import io.quorate.api.Envelope;
 import io.quorate.api.EnvelopeListener;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
+import io.quorate.api.ReservedGroups;
 import io.quorate.api.Transport;
 import io.quorate.runtime.host.Lanes;
 import java.util.HashSet;
@@ -17,18 +18,15 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 
 /**
- * Carries the messages of repairs in a group of their own. Nodes without repair have no listener
- * there, and drop them.
+ * Sends and receives {@link RepairMessage}s in the reserved group {@link ReservedGroups#REPAIR}.
+ * Nodes that run without repair do not listen to this group, and drop the messages.
  */
 public final class RepairLink {
 
-    /** Above all groups of an application. */
-    private static final int GROUP = 1 << 16;
-
-    /** Further messages are dropped; their senders ask again. */
+    /** The maximum number of queued messages. More are dropped, and their senders retry. */
     private static final int UNREAD_MAX = 32;
 
-    private static final int PIECE_BYTES = 1 << 20;
+    private static final int CHUNK_BYTES = 1 << 20;
 
     private final ClusterId cluster;
     private final NodeId self;
@@ -37,7 +35,7 @@ public final class RepairLink {
     private final AtomicInteger unread = new AtomicInteger();
 
     /**
-     * @param lanes the repair's own; their loop lane may block
+     * @param lanes lanes that only the repair uses, because it blocks the loop lane on disk I/O
      */
     public RepairLink(ClusterId cluster, NodeId self, Transport transport, Lanes lanes) {
         this.cluster = cluster;
@@ -50,12 +48,18 @@ public final class RepairLink {
         return lanes;
     }
 
-    /** The most bytes of commands or of a snapshot in one message, unless it has one command. */
-    int pieceBytes() {
-        return Math.min(PIECE_BYTES, transport.payloadBytesMax() / 2);
+    /**
+     * The maximum size of the commands or snapshot bytes in one message. The commands of a single
+     * record may exceed it.
+     */
+    int chunkBytes() {
+        return Math.min(CHUNK_BYTES, transport.payloadBytesMax() / 2);
     }
 
-    /** Connects to members, and returns the peers. The first with an id or an address counts. */
+    /**
+     * Connects to the members, and returns the IDs of all but this node. If members share an ID or
+     * an address, the first one wins.
+     */
     List<NodeId> connect(List<Member> members) {
         Map<NodeId, Member> byId = new TreeMap<>();
         Set<String> addresses = new HashSet<>();
@@ -68,10 +72,10 @@ public final class RepairLink {
         return byId.keySet().stream().filter(id -> !id.equals(self)).toList();
     }
 
-    /** Hands messages to {@code receiver} on the loop lane. */
+    /** Delivers incoming messages to {@code receiver} on the loop lane. */
     void listen(BiConsumer<NodeId, RepairMessage> receiver) {
         transport.listen(
-                GROUP,
+                ReservedGroups.REPAIR,
                 EnvelopeListener.prompt(
                         (channel, envelope) -> {
                             if (envelope.cluster().equals(cluster)
@@ -92,11 +96,18 @@ public final class RepairLink {
     void send(NodeId to, RepairMessage message) {
         transport.send(
                 Channel.BULK,
-                new Envelope(cluster, GROUP, 0, self, to, 0, RepairCodec.encode(message)));
+                new Envelope(
+                        cluster,
+                        ReservedGroups.REPAIR,
+                        0,
+                        self,
+                        to,
+                        0,
+                        RepairCodec.encode(message)));
     }
 
     void close() {
-        transport.unlisten(GROUP);
+        transport.unlisten(ReservedGroups.REPAIR);
         lanes.close();
     }
 }

@@ -6,30 +6,33 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** A message between a damaged node and a peer. None binds its sender, and each may be repeated. */
+/**
+ * A message between a damaged node and a peer. No message changes the consensus state of its
+ * sender, and every message may be duplicated.
+ */
 sealed interface RepairMessage {
 
-    /** The number of the log that it concerns. */
+    /** The number of the log that is being repaired. */
     int log();
 
-    /** The commands of one epoch from one position to another, both included. */
+    /** A range of commands of one epoch, from position {@code first} to {@code last} inclusive. */
     record Run(long first, long last, long epoch) {}
 
     /**
-     * Asks for commands.
+     * Requests missing commands.
      *
-     * @param fromLsn where the peer goes on searching its log; 0 for the beginning
-     * @param snapshotMin the sender waits for a snapshot at this position or later; 0 if it does
-     *     not
+     * @param fromLsn the LSN at which the receiver continues to search its log; 0 for the start
+     * @param snapshotMin the lowest position of a snapshot that the sender wants; 0 if it wants
+     *     none
      */
     record Search(int log, long fromLsn, long snapshotMin, List<Run> runs)
             implements RepairMessage {}
 
     /**
-     * Answers a search.
+     * The response to a {@link Search}.
      *
-     * @param nextLsn where the search goes on; 0 at the end of the log
-     * @param snapshot the sender's snapshot
+     * @param nextLsn the {@code fromLsn} for the next request; 0 at the end of the log
+     * @param snapshot the snapshot that the sender offers, if one was requested
      */
     record Found(
             int log,
@@ -39,9 +42,9 @@ sealed interface RepairMessage {
             SortedMap<CommandId, Bytes> commands)
             implements RepairMessage {}
 
-    /** Asks for a piece of a snapshot. */
+    /** Requests the chunk at {@code offset} of the snapshot at {@code position}. */
     record Fetch(int log, long position, long offset) implements RepairMessage {}
 
-    /** Answers a fetch; without bytes if the snapshot is gone. */
-    record Piece(int log, long position, long offset, Bytes bytes) implements RepairMessage {}
+    /** The response to a {@link Fetch}. */
+    record Chunk(int log, long position, long offset, Bytes bytes) implements RepairMessage {}
 }

@@ -18,14 +18,15 @@ import java.util.TreeSet;
 import java.util.zip.CRC32C;
 
 /**
- * The records that a repaired log will have, and the source of each of their commands: an intact
- * record of this node, or a peer.
+ * The records that a repaired log will contain, and the source of each of their commands: an intact
+ * local record, or a peer. The plan starts from the records' outlines, which are the records
+ * without their commands (see {@link LogFormat}).
  */
 final class RepairPlan implements DamagedStorage.Replacement {
 
     private static final int RUNS_MAX = 1_024;
 
-    /** The place of a fetched command in the scratch file. */
+    /** The location of a fetched command in the scratch file. */
     private record Fetched(long offset, int size, int checksum) {}
 
     private final DamagedStorage storage;
@@ -39,7 +40,7 @@ final class RepairPlan implements DamagedStorage.Replacement {
     private Map<CommandId, Bytes> lastRead = Map.of();
 
     /**
-     * @param needsSnapshot whether the state machine will be restored from the log's snapshot
+     * @param needsSnapshot whether the state machine will be restored from this log's snapshot
      */
     RepairPlan(DamagedStorage storage, int log, LogFormat format, boolean needsSnapshot) {
         this.storage = storage;
@@ -55,7 +56,7 @@ final class RepairPlan implements DamagedStorage.Replacement {
             }
             lsn++;
         }
-        renew();
+        replan();
     }
 
     int log() {
@@ -66,8 +67,8 @@ final class RepairPlan implements DamagedStorage.Replacement {
         return storage.snapshots(log);
     }
 
-    /** Plans for the current snapshot. */
-    void renew() {
+    /** Recomputes the planned records and the missing commands for the current snapshot. */
+    void replan() {
         try {
             outlines = format.compact(storage.outlines(log), snapshots().current());
         } catch (IllegalArgumentException e) {
@@ -84,7 +85,7 @@ final class RepairPlan implements DamagedStorage.Replacement {
                                 .forEach(missing::add));
     }
 
-    /** The members that the log and the snapshot name, the newest first. */
+    /** The members found in the log and the snapshot, newest membership first. */
     List<Member> members() {
         return format.memberships(outlines, snapshots().current()).stream()
                 .sorted(Comparator.comparingLong(Membership::version).reversed())
@@ -100,14 +101,14 @@ final class RepairPlan implements DamagedStorage.Replacement {
         return missing.isEmpty() && !lacksSnapshot();
     }
 
-    /** The lowest position of a snapshot that helps. */
+    /** The lowest position of a snapshot that would supply the missing data. */
     long snapshotMin() {
         return lacksSnapshot()
                 ? snapshots().current().orElseThrow().position()
                 : missing.last().position();
     }
 
-    /** The first of the missing commands. */
+    /** The missing commands as ranges, limited to the first {@link #RUNS_MAX} ranges. */
     List<RepairMessage.Run> missingRuns() {
         ArrayDeque<RepairMessage.Run> runs = new ArrayDeque<>();
         for (CommandId id : missing) {
@@ -126,7 +127,7 @@ final class RepairPlan implements DamagedStorage.Replacement {
         return List.copyOf(runs);
     }
 
-    /** Keeps a peer's command, and returns whether it was missing. */
+    /** Stores a command from a peer if it is missing, and returns whether it was. */
     boolean take(CommandId id, Bytes command) throws IOException {
         if (!missing.remove(id)) {
             return false;
@@ -141,8 +142,8 @@ final class RepairPlan implements DamagedStorage.Replacement {
         return fetched.size();
     }
 
-    /** The data that an incomplete plan lacks, for people. */
-    String lack() {
+    /** Describes what an incomplete plan is missing, for the operator. */
+    String describeMissing() {
         return lacksSnapshot()
                 ? "a snapshot at position " + snapshotMin() + " or later"
                 : missing.size()
@@ -171,11 +172,11 @@ final class RepairPlan implements DamagedStorage.Replacement {
     }
 
     private Bytes read(CommandId id) throws IOException {
-        Fetched place = fetched.get(id);
-        if (place != null) {
-            byte[] bytes = new byte[place.size];
-            storage.scratch().read(place.offset, ByteBuffer.wrap(bytes));
-            if (checksum(Bytes.wrap(bytes)) != place.checksum) {
+        Fetched location = fetched.get(id);
+        if (location != null) {
+            byte[] bytes = new byte[location.size];
+            storage.scratch().read(location.offset, ByteBuffer.wrap(bytes));
+            if (checksum(Bytes.wrap(bytes)) != location.checksum) {
                 throw new DamagedAgainException(id);
             }
             return Bytes.wrap(bytes);

@@ -31,17 +31,17 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The storage {@code wal} of a node with one group, with its repair and upkeep on real files and
- * threads.
+ * The entry point to repair for a node with one group on the {@code wal} storage. It opens the
+ * storage, starts the {@link Scrubber}, and runs a {@link Repair}, on real files and threads.
  */
 public final class RepairableGroup {
 
     private static final Duration TICK = Duration.ofSeconds(2);
 
-    /** Creates the transport for a repair, not yet started. */
+    /** Creates the transport for a repair, without starting it. */
     @FunctionalInterface
     public interface Connector {
-        /** The arguments are those of the node's handshake. */
+        /** Creates a transport that presents the given values in its handshake. */
         Transport connect(UUID incarnation, String firstEngine);
     }
 
@@ -59,7 +59,7 @@ public final class RepairableGroup {
         this.engines = engines;
     }
 
-    /** Whether a storage of this kind, with these settings, is repaired. */
+    /** Whether repair is supported by this storage provider and enabled in its settings. */
     public static boolean isOn(StorageProvider provider, Settings settings) {
         return provider instanceof WalStorageProvider && settings.bool(WalStorageProvider.REPAIR);
     }
@@ -73,7 +73,8 @@ public final class RepairableGroup {
     /**
      * Opens the storage, as {@link StoredGroup#open} does.
      *
-     * @param repaired takes a sentence for each file that is restored from its copy, now or later
+     * @param repaired receives a message for each file that is restored from its local copy, now or
+     *     later
      */
     public StoredGroup open(Consumer<String> repaired) {
         return StoredGroup.open(
@@ -85,7 +86,7 @@ public final class RepairableGroup {
                 group);
     }
 
-    /** Starts the upkeep of the storage that was opened last. */
+    /** Starts the scrubber for the storage that {@link #open} returned last. */
     public Upkeep startUpkeep(ConsensusEngine engine, Transport transport, Upkeep.Owner owner) {
         Upkeep.Pace pace =
                 new Upkeep.Pace(TICK, context.settings().fraction(WalStorageProvider.SCRUB_SHARE));
@@ -96,8 +97,8 @@ public final class RepairableGroup {
     }
 
     /**
-     * Whether the storage has never had a record. A damaged one counts as used. It must not be
-     * open.
+     * Whether the storage has never held a record. A damaged storage counts as used. The storage
+     * must be closed.
      */
     public boolean isUnused(Consumer<String> repaired) {
         try (StoredGroup stored = open(repaired)) {
@@ -112,7 +113,7 @@ public final class RepairableGroup {
     }
 
     /**
-     * Opens and closes the storage.
+     * Checks the storage for damage by opening and closing it.
      *
      * @throws ConsensusException with {@link ConsensusError.Corrupt} if a log or a snapshot is
      *     damaged
@@ -140,9 +141,9 @@ public final class RepairableGroup {
     /**
      * Runs a {@link Repair} of the closed storage, and waits for its outcome.
      *
-     * @throws ConsensusException with {@link ConsensusError.Corrupt} if no repair helps, {@link
-     *     ConsensusError.StorageFailed}, or {@link ConsensusError.Closed} if the thread is
-     *     interrupted
+     * @throws ConsensusException with {@link ConsensusError.Corrupt} if the damage cannot be
+     *     repaired, with {@link ConsensusError.StorageFailed} if the disk fails, or with {@link
+     *     ConsensusError.Closed} if the thread is interrupted
      */
     public Optional<String> repair(
             ConsensusError.Corrupt damage,

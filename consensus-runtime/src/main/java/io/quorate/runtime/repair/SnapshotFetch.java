@@ -38,16 +38,16 @@ final class SnapshotFetch {
         return from;
     }
 
-    void take(NodeId sender, RepairMessage.Piece piece) throws IOException {
+    void take(NodeId sender, RepairMessage.Chunk chunk) throws IOException {
         if (!sender.equals(from)
-                || piece.position() != snapshot.position()
-                || piece.offset() != draft.size()) {
+                || chunk.position() != snapshot.position()
+                || chunk.offset() != draft.size()) {
             return;
         }
-        if (piece.bytes().isEmpty()) {
+        if (chunk.bytes().isEmpty()) {
             throw new IOException("its sender no longer has it");
         }
-        piece.bytes().writeTo(draft.out());
+        chunk.bytes().writeTo(draft.out());
         progressNanos = link.lanes().nanoTime();
         askedNanos = progressNanos - REPEAT_NANOS;
     }
@@ -60,7 +60,7 @@ final class SnapshotFetch {
         }
         long now = link.lanes().nanoTime();
         if (now - progressNanos > GIVE_UP_NANOS) {
-            throw new IOException("its sender is silent");
+            throw new IOException("its sender does not respond");
         }
         if (now - askedNanos >= REPEAT_NANOS) {
             askedNanos = now;

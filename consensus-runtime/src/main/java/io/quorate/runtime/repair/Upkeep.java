@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The part of repairs that runs beside an engine: it scrubs the node's files, replaces a damaged
- * snapshot, and helps damaged peers.
+ * Runs in the background beside an engine. It scrubs the node's files for damage, replaces a
+ * damaged snapshot with a new one, and serves commands and snapshots to damaged peers.
  */
 public final class Upkeep implements AutoCloseable {
 
@@ -28,33 +28,35 @@ public final class Upkeep implements AutoCloseable {
     private static final long PAUSE_NANOS_MAX = 300_000_000_000L;
     private static final int BLANKS_MAX = 1_024;
 
-    /** How long a node with a damaged log runs on for a snapshot. */
+    /** How long a node with a damaged log keeps running to take a final snapshot. */
     private static final long LAST_SNAPSHOT_NANOS = 60_000_000_000L;
 
-    /** The node around it. Called on any thread. */
+    /** Callbacks to the node that runs the scrubber. They may be called on any thread. */
     public interface Owner {
 
         /**
-         * Checks the next part of the state machine's files, and returns its size.
+         * Checks the next part of the state machine's files, and returns the number of bytes
+         * checked.
          *
-         * @throws ConsensusException with {@link ConsensusError.Corrupt} if they are damaged
+         * @throws ConsensusException with {@link ConsensusError.Corrupt} if the files are damaged
          */
         long scrubState();
 
-        /** Proposes a command that changes nothing. */
+        /** Proposes a no-op command. */
         void proposeBlank();
 
         /**
-         * The log is damaged. From now on the node must answer no client and no peer, while its
-         * engine takes a last snapshot.
+         * Reports that the log is damaged. From now on the node must not respond to clients or
+         * peers, while its engine takes a final snapshot.
          */
         void withdraw(ConsensusError why);
 
-        /** Damage was repaired while the node ran. */
+        /** Reports damage that was repaired while the node was running. */
         void repaired(String what);
 
         /**
-         * The node has to stop. After {@link ConsensusError.Corrupt}, its next start repairs it.
+         * Stops the node. If the error is {@link ConsensusError.Corrupt}, the next start repairs
+         * the storage.
          */
         void stop(ConsensusError why);
     }
@@ -62,8 +64,8 @@ public final class Upkeep implements AutoCloseable {
     /**
      * The pace of the scrub.
      *
-     * @param tick the shortest time between two steps
-     * @param share the share of the time that the steps take; 0 for no scrub
+     * @param tick the minimum time between two scrub steps
+     * @param share the fraction of time spent scrubbing; 0 disables the scrub
      */
     public record Pace(Duration tick, double share) {}
 
@@ -72,14 +74,14 @@ public final class Upkeep implements AutoCloseable {
     private final RepairLink link;
     private final Pace pace;
     private final Owner owner;
-    private final Lender lender;
+    private final RepairSource source;
     private final AtomicLong scrubbedBytes = new AtomicLong();
     private long scrubNanos;
     private long damagedTicks;
     private boolean hasFoundDamage;
     private boolean isStopping;
 
-    /** Does nothing before {@link #start}. */
+    /** Creates a scrubber that does nothing until {@link #start}. */
     public Upkeep(
             RepairableStorage storage,
             ConsensusEngine engine,
@@ -91,10 +93,10 @@ public final class Upkeep implements AutoCloseable {
         this.link = link;
         this.pace = pace;
         this.owner = owner;
-        this.lender = new Lender(storage, link);
+        this.source = new RepairSource(storage, link);
     }
 
-    /** Begins, once the engine has started. */
+    /** Starts scrubbing and serving peers. Call it after the engine has started. */
     public void start() {
         scrubNanos = link.lanes().nanoTime() + pace.tick.toNanos();
         link.listen(this::receive);
@@ -107,17 +109,21 @@ public final class Upkeep implements AutoCloseable {
     }
 
     private void receive(NodeId from, RepairMessage message) {
-        lender.answer(from, message);
+        source.respond(from, message);
         if (message instanceof RepairMessage.Search search
                 && search.fromLsn() == 0
                 && storage.formats().containsKey(search.log())
                 && search.snapshotMin()
-                        > lender.snapshot(search.log()).map(SnapshotInfo::position).orElse(0L)) {
+                        > source.snapshot(search.log()).map(SnapshotInfo::position).orElse(0L)) {
             reachSnapshotAt(search.snapshotMin());
         }
     }
 
-    /** A command that only the damaged node had no longer matters once its position is decided. */
+    /**
+     * Works toward a snapshot at {@code position} or later, for a damaged peer. If only that peer
+     * had the command at this position, the leader fills the position with no-ops, so that the lost
+     * command no longer matters.
+     */
     private void reachSnapshotAt(long position) {
         EngineStatus status = engine.status();
         if (status.applied() >= position) {
@@ -142,7 +148,7 @@ public final class Upkeep implements AutoCloseable {
                             "the outlines of the log cannot be synced: " + e));
             return;
         }
-        lender.endIdleLoans();
+        source.endIdleLoans();
         if (hasFoundDamage) {
             return;
         }
@@ -178,14 +184,15 @@ public final class Upkeep implements AutoCloseable {
         } catch (DiskFullException | FileSystemException | ClosedChannelException e) {
             LOG.warn("the scrub skips a file: {}", e.toString());
         } catch (IOException e) {
-            // It may be a failed sync, which the next step must not repeat.
+            // This may be a failed sync, which the next scrub step must not retry.
             stop(new ConsensusError.StorageFailed("the disk has failed during the scrub: " + e));
         }
     }
 
     /**
-     * With a snapshot, the repair needs no peer for the commands that were applied. One that was
-     * already being written, or that commands under way have passed, is not enough.
+     * Takes snapshots until the snapshot's position stops advancing, then stops the node. The
+     * repair then needs no peer for commands that were applied. One snapshot is not enough: it may
+     * have started earlier, or commands in flight may be applied after it.
      */
     private void stopAfterSnapshot(ConsensusError why, long before) {
         engine.snapshot()
@@ -222,10 +229,10 @@ public final class Upkeep implements AutoCloseable {
         }
     }
 
-    /** Ends the link's lanes. Call this before the storage is closed. */
+    /** Closes the link's lanes. Call it before closing the storage. */
     @Override
     public void close() {
         link.close();
-        lender.close();
+        source.close();
     }
 }

@@ -1,4 +1,4 @@
-/** Finds damage in a storage, and repairs it with the commands and snapshots of peers. */
+/** Detects damage in a storage, and repairs it with commands and snapshots from peers. */
 @NullMarked
 package io.quorate.runtime.repair;
 

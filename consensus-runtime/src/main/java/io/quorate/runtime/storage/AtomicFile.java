@@ -4,7 +4,7 @@ import io.quorate.runtime.Invariant;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** Small files that are replaced as a whole: a crash leaves the old or the new content. */
+/** Replaces small files atomically: after a crash, a file has either its old or its new content. */
 final class AtomicFile {
 
     static final String TEMPORARY_SUFFIX = ".tmp";
@@ -12,13 +12,13 @@ final class AtomicFile {
     private AtomicFile() {}
 
     /**
-     * Replaces the content of a file, or makes it. Durable on return.
+     * Creates or replaces a file. Durable on return.
      *
-     * @throws DiskFullException if there is no room; the file is as it was
+     * @throws DiskFullException if the disk is full; the file is then unchanged
      */
     static void write(Disk disk, String name, ByteBuffer content) throws IOException {
         String temporary = name + TEMPORARY_SUFFIX;
-        make(
+        create(
                 disk,
                 temporary,
                 file -> {
@@ -38,13 +38,12 @@ final class AtomicFile {
     }
 
     /**
-     * Creates a temporary file with this content. The content is durable on return, the name is
-     * not.
+     * Creates a temporary file. On return its content is durable, but its directory entry is not.
      *
-     * @throws DiskFullException if there is no room; the file is then removed, since a later sync
+     * @throws DiskFullException if the disk is full; the file is then removed, since a later sync
      *     would not make the lost bytes durable
      */
-    static void make(Disk disk, String temporary, Content content) throws IOException {
+    static void create(Disk disk, String temporary, Content content) throws IOException {
         try (DiskFile file = disk.open(temporary, true)) {
             file.setSize(0);
             content.writeTo(file);

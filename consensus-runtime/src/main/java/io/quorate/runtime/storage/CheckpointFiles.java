@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The copied files of one group's checkpoints. They are copies, not links, so that a snapshot and
- * its state machine can repair each other.
+ * The files that one group's checkpoints have copied from the state machine, with reference counts.
+ * They are copies, not hard links, so that a snapshot and its state machine can repair each other.
  *
  * <p>Invariant: a copy is removed only when no snapshot and no draft retains it.
  */
@@ -28,7 +28,7 @@ final class CheckpointFiles {
     private final Disk disk;
     private final int group;
 
-    /** The number of users, by the number of the copy. Guarded by this. */
+    /** The reference count of each copy, by copy number. Guarded by this. */
     private final Map<Long, Integer> uses = new HashMap<>();
 
     CheckpointFiles(Disk disk, int group) {
@@ -36,7 +36,7 @@ final class CheckpointFiles {
         this.group = group;
     }
 
-    /** The group that a file is a copy for, if it is one. */
+    /** The group of the copy with this file name; empty if the name is not that of a copy. */
     static Optional<Integer> groupOf(String name) {
         Matcher matcher = NAME.matcher(name);
         return matcher.matches() && Long.parseLong(matcher.group(1)) <= Integer.MAX_VALUE
@@ -82,7 +82,7 @@ final class CheckpointFiles {
                 == null;
     }
 
-    /** Removes the copies that a crash has left. */
+    /** Removes the unreferenced copies that a crash has left behind. */
     synchronized void removeUnused() throws IOException {
         Set<String> used = uses.keySet().stream().map(this::name).collect(Collectors.toSet());
         for (String name : disk.list()) {

@@ -10,22 +10,22 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The list of a checkpoint's files. It takes the place of the state in the snapshot's own file.
+ * The list of a checkpoint's files. The snapshot file stores this list instead of the state.
  *
  * <p>Format, as {@link DataOutputStream} writes it: the format's name, the number of files, and the
- * fields of each.
+ * fields of each {@link Copy}.
  *
  * @param format the name of a {@link io.quorate.api.CheckpointFormat}
- * @param copies in the order of their numbers
+ * @param copies ordered by number
  */
 record CheckpointIndex(String format, List<Copy> copies) {
 
     /**
-     * The copy of one file. Successive checkpoints share it.
+     * The copy of one file. Successive checkpoints share the copy while its original is unchanged.
      *
-     * @param number unique in its group; part of the copy's name
+     * @param number unique within the group, and part of the copy's file name
      * @param original the name of the original file
-     * @param modifiedNanos the original's time of modification
+     * @param modifiedNanos the modification time of the original
      */
     record Copy(long number, String original, long modifiedNanos, long size, int crc32c) {}
 
@@ -46,7 +46,7 @@ record CheckpointIndex(String format, List<Copy> copies) {
         }
     }
 
-    /** Reads bytes whose checksum was verified. */
+    /** Decodes an index. The caller has verified the checksum of the bytes. */
     static CheckpointIndex decode(byte[] bytes) throws IOException {
         DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
         String format = in.readUTF();

@@ -11,8 +11,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
- * The state in a checkpoint, which its format exports into a pipe on a thread of its own. The end
- * is only reached if the export has succeeded.
+ * Reads a checkpoint as a stream of state. A separate thread runs the format's export into a pipe.
+ * If the export fails, reading throws instead of reporting the end of the stream.
  */
 final class CheckpointInputStream extends InputStream {
 
@@ -66,7 +66,7 @@ final class CheckpointInputStream extends InputStream {
         return read;
     }
 
-    /** Waits for the export, which fails at its next write. */
+    /** Closes the pipe, which fails the export's next write, and waits for the export to exit. */
     @Override
     public void close() throws IOException {
         in.close();

@@ -17,11 +17,14 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Copies the files of one checkpoint that the current snapshot lacks, and retains all of them. */
+/**
+ * Writes one checkpoint: copies the files that the current snapshot does not have yet, and shares
+ * the others. It retains all of them until it is closed.
+ */
 final class CheckpointWriter implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(CheckpointWriter.class);
-    private static final int PIECE_BYTES = 64 << 10;
+    private static final int CHUNK_BYTES = 64 << 10;
 
     private final FileSnapshotStore store;
     private final Disk disk;
@@ -55,7 +58,10 @@ final class CheckpointWriter implements AutoCloseable {
         return copiedBytes;
     }
 
-    /** Returns once the copies are durable; empty, and without them, if they fail their check. */
+    /**
+     * Copies the files durably, and returns their index. If the copies fail the format's
+     * verification, removes them and returns empty.
+     */
     Optional<CheckpointIndex> write(
             long position, Checkpoint checkpoint, BooleanSupplier isCancelled) throws IOException {
         Map<String, Copy> earlier = new HashMap<>();
@@ -74,7 +80,7 @@ final class CheckpointWriter implements AutoCloseable {
                 changed.add(original);
             }
         }
-        store.requireRoom(changed.stream().mapToLong(original -> original.part().size()).sum());
+        store.requireSpace(changed.stream().mapToLong(original -> original.part().size()).sum());
         for (Original original : changed) {
             copies.add(copy(original, isCancelled));
         }
@@ -104,17 +110,17 @@ final class CheckpointWriter implements AutoCloseable {
                 DiskFile file = disk.open(files.name(number), true)) {
             file.setSize(0);
             SnapshotOutput out = SnapshotOutput.synced(store, file, 0);
-            byte[] piece = new byte[PIECE_BYTES];
+            byte[] chunk = new byte[CHUNK_BYTES];
             while (out.size() < size) {
                 if (isCancelled.getAsBoolean()) {
                     throw new IOException("the snapshot was cancelled");
                 }
-                int read = in.read(piece, 0, (int) Math.min(piece.length, size - out.size()));
+                int read = in.read(chunk, 0, (int) Math.min(chunk.length, size - out.size()));
                 if (read < 0) {
                     throw new IOException(
                             original.part().path() + " has fewer than " + size + " bytes");
                 }
-                out.write(piece, 0, read);
+                out.write(chunk, 0, read);
             }
             out.flush();
             file.sync();
@@ -124,7 +130,7 @@ final class CheckpointWriter implements AutoCloseable {
         }
     }
 
-    /** Removes the copies that no snapshot retains. */
+    /** Releases the copies, which removes those that no snapshot retains. */
     @Override
     public void close() {
         retained.forEach(files::release);

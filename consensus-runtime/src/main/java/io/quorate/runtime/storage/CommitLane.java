@@ -14,12 +14,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Group commit: the records that gather while one batch is written and synced are the next batch,
- * for all groups together. There is no timer, and no limit to the records that wait; appends never
- * wait.
+ * Group commit: the records of all groups that arrive while one batch is written and synced form
+ * the next batch. There is no timer, and the queue is unbounded, so appends never block.
  *
- * <p>After the first failure of a write or sync nothing is written any more. A disk without room
- * for the next segment is no failure: the records wait.
+ * <p>After a write or sync has failed, nothing more is written. A disk that is too full for the
+ * next segment is not a failure: the records stay queued until there is free space.
  */
 final class CommitLane {
 
@@ -43,8 +42,8 @@ final class CommitLane {
     /** Guarded by this. */
     private boolean closed;
 
-    /** Whether the disk had no room for the oldest record that waits. */
-    private volatile boolean lacksRoom;
+    /** Whether the oldest queued record is waiting for free disk space. */
+    private volatile boolean isDiskFull;
 
     private volatile @Nullable ConsensusError failure;
 
@@ -55,11 +54,11 @@ final class CommitLane {
     }
 
     /**
-     * A lane at rest.
+     * Creates an idle commit lane.
      *
-     * @param lanes its lane for commits runs one task at a time, in order
-     * @param batchBytesMax the largest batch, unless it is a single record
-     * @param afterCommit run on the executor after each batch, and after a failure
+     * @param lanes provides the serial executors that commits run on
+     * @param batchBytesMax the maximum size of a batch; a single record may exceed it
+     * @param afterCommit runs on the commit executor after each batch, and after a failure
      */
     CommitLane(WalLanes lanes, LogWriter writer, long batchBytesMax, Runnable afterCommit) {
         this.executor = lanes.commit();
@@ -74,10 +73,10 @@ final class CommitLane {
     }
 
     /**
-     * Takes in records, to be committed soon.
+     * Queues records for the next commit.
      *
-     * @return the LSN of the last one
-     * @throws io.quorate.api.ConsensusException if the log has failed; then nothing was taken
+     * @return the LSN of the last record
+     * @throws io.quorate.api.ConsensusException if the log has failed; then nothing was queued
      */
     long append(GroupLog log, List<Bytes> records) {
         long last;
@@ -108,7 +107,7 @@ final class CommitLane {
             afterCommit.run();
         } finally {
             if (hasMore()) {
-                (lacksRoom ? later : executor).execute(this::run);
+                (isDiskFull ? later : executor).execute(this::run);
             }
         }
     }
@@ -119,11 +118,11 @@ final class CommitLane {
     }
 
     /**
-     * Commits all records that wait, on this thread. Returns early if the log has failed, and makes
-     * it fail if the disk has no room for them: the callers of this method cannot wait.
+     * Commits all queued records on the calling thread. Returns early if the log has failed. If the
+     * disk is full, fails the log, because the caller is closing and cannot wait.
      *
-     * <p>The records may be those of other groups. Their listeners hear of them on the executor,
-     * whose last batch may be over.
+     * <p>The records may belong to other groups. Their listeners are notified through an extra task
+     * on the executor, which may have no more batches to run.
      */
     void drain() {
         boolean hasCommitted = false;
@@ -133,8 +132,8 @@ final class CommitLane {
         if (hasCommitted) {
             executor.execute(afterCommit);
         }
-        if (lacksRoom) {
-            fail("the disk has no room for the last records of the log");
+        if (isDiskFull) {
+            fail("the disk has no space for the last records of the log");
         }
     }
 
@@ -151,7 +150,7 @@ final class CommitLane {
             fail("the log cannot be written: " + e);
             return false;
         } catch (RuntimeException | Error e) {
-            fail("the log broke: " + e);
+            fail("the log has failed: " + e);
             throw e;
         } finally {
             writing.unlock();
@@ -167,11 +166,11 @@ final class CommitLane {
             putBack(first);
             return false;
         }
-        if (lacksRoom) {
-            lacksRoom = false;
-            LOG.info("the log has room again");
+        if (isDiskFull) {
+            isDiskFull = false;
+            LOG.info("the disk has free space again, and the log continues");
         }
-        List<Waiting> batch = gatherBehind(first);
+        List<Waiting> batch = gatherBatch(first);
         for (Waiting next : batch) {
             next.log.batched(next.lsn);
             writer.add(next.log, next.lsn, next.record);
@@ -194,14 +193,14 @@ final class CommitLane {
                 waiting.addFirst(first);
             }
         }
-        if (!lacksRoom) {
-            lacksRoom = true;
-            LOG.warn("the log waits until the disk has room for its next segment");
+        if (!isDiskFull) {
+            isDiskFull = true;
+            LOG.warn("the log waits until the disk has space for its next segment");
         }
     }
 
-    /** Takes the records that fit into one batch behind the first, in order. */
-    private synchronized List<Waiting> gatherBehind(Waiting first) {
+    /** Returns {@code first} and dequeues the following records that fit into the same batch. */
+    private synchronized List<Waiting> gatherBatch(Waiting first) {
         List<Waiting> batch = new ArrayList<>(waiting.size() + 1);
         long body = 0;
         Waiting next = first;
@@ -219,9 +218,9 @@ final class CommitLane {
     }
 
     /**
-     * Gives the logs the places of their records, in the order of the batch.
+     * Marks the batch's records as durable in their logs, and indexes their offsets.
      *
-     * @return the end of the last record
+     * @return the offset after the last record
      */
     private long committed(List<Waiting> batch, long firstOffset) {
         long offset = firstOffset;
@@ -238,7 +237,7 @@ final class CommitLane {
         return offset;
     }
 
-    /** Stops for good. Does nothing the second time. */
+    /** Fails the log permanently. Only the first call has an effect. */
     void fail(String why) {
         synchronized (this) {
             if (failure != null) {
@@ -250,7 +249,9 @@ final class CommitLane {
         executor.execute(afterCommit);
     }
 
-    /** Commits all records that wait and makes the mark durable. No append may follow. */
+    /**
+     * Commits all queued records, and makes the {@link SyncedMark} durable. No append may follow.
+     */
     void close() {
         synchronized (this) {
             closed = true;

@@ -16,18 +16,18 @@ import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** A storage that is open for its repair. No engine can use it. Used by one thread at a time. */
+/** A storage that is opened for repair. No engine can use it. Used by one thread at a time. */
 public final class DamagedStorage implements Holdings, AutoCloseable {
 
     private static final String SCRATCH = "repair" + AtomicFile.TEMPORARY_SUFFIX;
 
-    /** The records that take the place of a log. */
+    /** The records that replace a damaged log. */
     public interface Replacement {
 
-        /** Their number. */
+        /** The number of records. */
         int size();
 
-        /** One of them, from 0 up. */
+        /** The record at {@code index}, counted from 0. */
         Bytes get(int index) throws IOException;
     }
 
@@ -65,11 +65,11 @@ public final class DamagedStorage implements Holdings, AutoCloseable {
     }
 
     /**
-     * Reads a storage that {@link RepairableStorage} has tried to open, whichever engine it belongs
-     * to.
+     * Opens a storage that {@link RepairableStorage} has already tried to open, whichever engine
+     * name it is marked with.
      *
-     * @throws ConsensusException with {@link ConsensusError.Corrupt} if it cannot know what it has
-     *     lost
+     * @throws ConsensusException with {@link ConsensusError.Corrupt} if it is impossible to
+     *     determine which records were lost
      */
     public static DamagedStorage open(Disk files, StorageContext context, LogFormats formats)
             throws IOException {
@@ -97,7 +97,7 @@ public final class DamagedStorage implements Holdings, AutoCloseable {
     private void read() throws IOException {
         Optional<SyncedMark.Stored> mark = SyncedMark.stored(disk, incarnation());
 
-        if (mark.isPresent() && !mark.get().reach().isKnown()) {
+        if (mark.isPresent() && !mark.get().upperBound().isKnown()) {
             throw refusal(disk, "it was last written by a node without repair");
         }
 
@@ -106,7 +106,7 @@ public final class DamagedStorage implements Holdings, AutoCloseable {
             throw refusal(disk, "its engine cannot repair a log");
         }
         survey.run(mark);
-        // Even without a mark, the survey has shown that the last writer kept the redundancy.
+        // Even without a sync marker, the survey has proved that the copies are up to date.
         redundancy.restoreFromCopies();
         NoteFile.checkAll(disk, incarnation());
         snapshots.putAll(FileSnapshotStore.openAll(disk, redundancy));
@@ -116,7 +116,7 @@ public final class DamagedStorage implements Holdings, AutoCloseable {
         return new ConsensusError.Corrupt(disk.description(), 0, why).asException();
     }
 
-    /** The error that ends the repair of this storage for good. */
+    /** Creates the error which reports that this storage cannot be repaired. */
     public ConsensusException refusal(String why) {
         return refusal(disk, why);
     }
@@ -131,7 +131,7 @@ public final class DamagedStorage implements Holdings, AutoCloseable {
         return damage.file().startsWith(disk.description() + "/");
     }
 
-    /** The engine that the storage belongs to. */
+    /** The engine name that the storage is marked with. */
     public String owner() {
         return manifest.identity().engine();
     }
@@ -176,7 +176,10 @@ public final class DamagedStorage implements Holdings, AutoCloseable {
                 log, group -> FileSnapshotStore.empty(disk, group, redundancy));
     }
 
-    /** The outlines of all records of a log, intact or not. */
+    /**
+     * The {@linkplain LogFormat#outline outlines} of all records of a log, including damaged
+     * records.
+     */
     public List<Bytes> outlines(int log) {
         List<Bytes> outlines =
                 survey.records(log).stream().map(LogSurvey.Surveyed::outline).toList();
@@ -186,7 +189,7 @@ public final class DamagedStorage implements Holdings, AutoCloseable {
         return outlines;
     }
 
-    /** A file for the time of the repair. */
+    /** A temporary file for commands fetched during the repair. */
     public DiskFile scratch() throws IOException {
         if (scratch == null) {
             scratch = disk.open(SCRATCH, true);
@@ -196,9 +199,9 @@ public final class DamagedStorage implements Holdings, AutoCloseable {
     }
 
     /**
-     * Replaces all logs in one durable step. Only {@link #close} may follow.
+     * Replaces all logs atomically and durably. Only {@link #close} may follow.
      *
-     * @param replacements one for each log that has a format
+     * @param replacements the new records of each log that has a format, by log number
      */
     public void replace(Map<Integer, ? extends Replacement> replacements) throws IOException {
 
@@ -219,7 +222,9 @@ public final class DamagedStorage implements Holdings, AutoCloseable {
     }
 
     /**
-     * A log that was given up needs no records; those of the next engine are their own outlines.
+     * The records for a log that no engine uses. The log of an earlier generation was released, and
+     * needs none. The log of a generation that has not started holds no commands, so its outlines
+     * are its records.
      */
     private Replacement withoutEngine(int log) {
         List<Bytes> records = log < formats().lastKey() ? List.of() : outlines(log);

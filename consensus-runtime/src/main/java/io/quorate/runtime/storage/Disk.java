@@ -6,33 +6,35 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A directory of files, with the operations and the guarantees of durability that a write-ahead log
- * needs. The simulator has one that loses and tears writes.
+ * A directory of files, with the operations and durability guarantees that a write-ahead log needs.
+ * The simulator's implementation loses and tears writes.
  */
 public interface Disk {
 
     /**
      * Opens a file for reading and writing.
      *
-     * @param create whether to make it, empty, if it is absent
-     * @throws DiskFullException if there is no room for another file
-     * @throws IOException if it is absent and {@code create} is false, or cannot be opened
+     * @param create whether to create an empty file if it is absent
+     * @throws DiskFullException if the disk is too full for another file
+     * @throws IOException if the file is absent and {@code create} is false, or cannot be opened
      */
     DiskFile open(String name, boolean create) throws IOException;
 
     /** The names of all files, in alphabetical order. */
     List<String> list() throws IOException;
 
-    /** Gives a file another name, in place of a file that had it. Durable after {@link #sync}. */
+    /**
+     * Renames a file atomically, replacing any file named {@code to}. Durable after {@link #sync}.
+     */
     void rename(String from, String to) throws IOException;
 
     /** Removes a file. Durable after {@link #sync}. Does nothing if it is absent. */
     void remove(String name) throws IOException;
 
-    /** Makes the names of files durable: all creations, renames and removals. */
+    /** Syncs the directory, which makes all creations, renames and removals durable. */
     void sync() throws IOException;
 
-    /** The place of the directory, for messages. */
+    /** The directory's name for use in messages. */
     String description();
 
     /** The directory in the file system; empty if other programs cannot open the files. */
@@ -40,12 +42,15 @@ public interface Disk {
         return Optional.empty();
     }
 
-    /** The free bytes for files, as reported by the file system. */
+    /** The free space in bytes, as reported by the file system. */
     default long freeBytes() {
         return Long.MAX_VALUE;
     }
 
-    /** The free bytes for snapshots: without the reserve for the log and the state. */
+    /**
+     * The free space that snapshots may use: {@link #freeBytes} minus a reserve for the log and the
+     * state.
+     */
     default long spareBytes() {
         return Long.MAX_VALUE;
     }

@@ -9,10 +9,10 @@ public interface DiskFile extends AutoCloseable {
     long size() throws IOException;
 
     /**
-     * Writes all that remains in {@code source}. Durable after {@link #sync}, not before.
+     * Writes the remaining bytes of {@code source}. They are durable only after {@link #sync}.
      *
-     * @throws DiskFullException if there is no room for all of it; a part may be written. Bytes
-     *     that were durable once can be written over without more room
+     * @throws DiskFullException if the disk is full; some of the bytes may have been written.
+     *     Overwriting bytes that were already durable needs no free space
      */
     void write(long offset, ByteBuffer source) throws IOException;
 
@@ -23,12 +23,12 @@ public interface DiskFile extends AutoCloseable {
      */
     int read(long offset, ByteBuffer target) throws IOException;
 
-    /** Makes the file this long: cuts it, or continues it with zeros. */
+    /** Truncates the file to {@code size}, or extends it with zeros. */
     void setSize(long size) throws IOException;
 
     /**
-     * Makes all written bytes durable. If it throws, it is unknown which bytes are durable, and
-     * another attempt would prove nothing: the kernel may have dropped the pages.
+     * Makes all written bytes durable. If it throws, it is unknown which bytes are durable, and a
+     * retry would prove nothing: the kernel may have dropped the dirty pages.
      */
     void sync() throws IOException;
 

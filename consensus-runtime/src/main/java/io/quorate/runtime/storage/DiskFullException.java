@@ -3,8 +3,8 @@ package io.quorate.runtime.storage;
 import java.io.IOException;
 
 /**
- * A disk has no room for a write. None of its bytes are durable, and no other data was lost. The
- * write can be repeated, in a new file, when there is room.
+ * A write failed because the disk is full. None of its bytes are durable, and no other data was
+ * lost. The write can be retried, in a new file, when there is free space.
  */
 public final class DiskFullException extends IOException {
 

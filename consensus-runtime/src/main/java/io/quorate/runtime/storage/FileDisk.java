@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** A directory of the file system. Files can have simple names only, so none is outside of it. */
+/**
+ * A {@link Disk} backed by a directory of the file system. It accepts only simple file names, so no
+ * file can be outside the directory.
+ */
 public final class FileDisk implements Disk {
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,127}");
@@ -24,9 +27,9 @@ public final class FileDisk implements Disk {
     }
 
     /**
-     * A directory, which is made durably if it is absent.
+     * Opens a directory, and creates it durably if it is absent.
      *
-     * @throws IOException if it cannot be made or is no directory
+     * @throws IOException if it cannot be created or is not a directory
      */
     public static FileDisk in(Path directory) throws IOException {
         Path absolute = directory.toAbsolutePath().normalize();
@@ -47,7 +50,7 @@ public final class FileDisk implements Disk {
         try {
             return FileDiskFile.open(path);
         } catch (IOException e) {
-            throw FreeSpace.named(path, e);
+            throw FreeSpace.classify(path, e);
         }
     }
 

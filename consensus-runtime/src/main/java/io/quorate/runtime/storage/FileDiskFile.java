@@ -9,17 +9,20 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * A file of the file system.
+ * A {@link DiskFile} backed by a file of the file system.
  *
- * <p>An interrupt of a thread in the middle of I/O closes its channel for all threads. Any thread
- * may read, so reads use a separate channel, which is opened again after an interrupt; the thread
- * stays interrupted. A thread may be interrupted before it writes; an interrupt during a write
- * makes that write fail, and all later ones.
+ * <p>Interrupting a thread during I/O closes the file channel for all threads. Any thread may read,
+ * so reads use a separate channel that is reopened after an interrupt; the thread keeps its
+ * interrupt status. An interrupt that is pending before a write is harmless, but one during a write
+ * fails that write and all later ones.
  */
 final class FileDiskFile implements DiskFile {
 
-    /** The JDK keeps a buffer for each thread, as large as its largest transfer; this limits it. */
-    private static final int PIECE = 1 << 20;
+    /**
+     * The maximum size of one read or write. The JDK caches a direct buffer for each thread that is
+     * as large as the thread's largest transfer.
+     */
+    private static final int CHUNK_BYTES = 1 << 20;
 
     private static final ByteBuffer ZERO = ByteBuffer.allocate(1);
 
@@ -62,11 +65,11 @@ final class FileDiskFile implements DiskFile {
         boolean interrupted = Thread.interrupted();
         try {
             while (source.position() < end) {
-                source.limit(Math.min(end, source.position() + PIECE));
+                source.limit(Math.min(end, source.position() + CHUNK_BYTES));
                 at += writing.write(source, at);
             }
         } catch (IOException e) {
-            throw FreeSpace.named(path, e);
+            throw FreeSpace.classify(path, e);
         } finally {
             source.limit(end);
             interruptAgain(interrupted);
@@ -108,7 +111,7 @@ final class FileDiskFile implements DiskFile {
         int end = target.limit();
         try {
             while (target.position() < end) {
-                target.limit(Math.min(end, target.position() + PIECE));
+                target.limit(Math.min(end, target.position() + CHUNK_BYTES));
                 if (channel.read(target, offset + target.position() - begin) < 0) {
                     break;
                 }
@@ -120,8 +123,8 @@ final class FileDiskFile implements DiskFile {
     }
 
     /**
-     * Opens the channel for reading again, unless another thread did. The file keeps its name as
-     * long as it is in use.
+     * Reopens the read channel, unless another thread already has. The path is still valid, because
+     * a file is not renamed while it is in use.
      */
     private synchronized void reopen(FileChannel seenClosed) throws IOException {
         if (closed) {
@@ -143,7 +146,7 @@ final class FileDiskFile implements DiskFile {
                 writing.write(ZERO.duplicate(), size - 1);
             }
         } catch (IOException e) {
-            throw FreeSpace.named(path, e);
+            throw FreeSpace.classify(path, e);
         } finally {
             interruptAgain(interrupted);
         }
@@ -155,7 +158,7 @@ final class FileDiskFile implements DiskFile {
         try {
             writing.force(false);
         } catch (IOException e) {
-            throw FreeSpace.named(path, e);
+            throw FreeSpace.classify(path, e);
         } finally {
             interruptAgain(interrupted);
         }

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** A snapshot of this node's own state in the making, in a temporary file. */
+/** A snapshot of this node's own state that is being written to a temporary file. */
 final class FileDraft implements SnapshotStore.Draft {
 
     private final FileSnapshotStore store;
@@ -62,11 +62,11 @@ final class FileDraft implements SnapshotStore.Draft {
     @Override
     public SnapshotInfo publish() throws IOException {
         if (over) {
-            throw new IOException("the snapshot was published or given up before");
+            throw new IOException("the snapshot was already published or aborted");
         }
         out.flush();
         SnapshotInfo info = new SnapshotInfo(position, header, out.size(), out.checksum());
-        // A state of no bytes has a file that reaches to where it would begin.
+        // Even with an empty state, the file must extend to the state's offset.
         file.setSize(SnapshotFormat.stateOffset(header.size()) + info.size());
         file.write(
                 0,

@@ -20,8 +20,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The snapshots of one group in files. The one with the highest number in its name is current: it
- * gets that name when it is durable, and older ones are removed after that.
+ * Stores the snapshots of one group in files. The file with the highest number in its name is the
+ * current snapshot. A file gets its final name only when it is durable, and older snapshots are
+ * removed after that.
  */
 final class FileSnapshotStore implements SnapshotStore {
 
@@ -31,7 +32,7 @@ final class FileSnapshotStore implements SnapshotStore {
     private final CheckpointFiles files;
     private final List<String> leftovers = new ArrayList<>();
     private @Nullable PublishedSnapshot current;
-    private @Nullable FileReception reception;
+    private @Nullable IncomingSnapshot reception;
     private volatile @Nullable SnapshotExport export;
     private long lastNumber;
     private boolean isDamaged;
@@ -48,16 +49,16 @@ final class FileSnapshotStore implements SnapshotStore {
         return SnapshotFormat.isName(name);
     }
 
-    /** The snapshots of a group that has none. */
+    /** Creates the store for a group that has no snapshot yet. */
     static FileSnapshotStore empty(Disk disk, int group, Redundancy redundancy) {
         return new FileSnapshotStore(disk, group, redundancy);
     }
 
     /**
-     * The snapshots of all groups that have some, by group. Changes nothing.
+     * Opens the store of each group that has snapshot files, without modifying any file.
      *
      * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Corrupt} if a current
-     *     one is damaged, unless the storage can be repaired and the header is intact
+     *     snapshot is damaged, unless repair is enabled and the snapshot's header is intact
      */
     static TreeMap<Integer, FileSnapshotStore> openAll(Disk disk, Redundancy redundancy)
             throws IOException {
@@ -152,7 +153,9 @@ final class FileSnapshotStore implements SnapshotStore {
         return Optional.ofNullable(current).map(PublishedSnapshot::info);
     }
 
-    /** The current snapshot for a report: the size of a checkpoint includes its files. */
+    /**
+     * The current snapshot for inspection reports, in which a checkpoint's size includes its files.
+     */
     synchronized Optional<SnapshotInfo> described() {
         long copied = current == null ? 0 : current.copiedBytes();
         return current()
@@ -170,7 +173,10 @@ final class FileSnapshotStore implements SnapshotStore {
         return isDamaged;
     }
 
-    /** The current snapshot, unless it is known to be damaged. Renews the copy of its header. */
+    /**
+     * Returns the snapshot to scrub: the current one, unless it is known to be damaged. Also
+     * rewrites the copy of its header if necessary.
+     */
     synchronized Optional<PublishedSnapshot> toCheck() {
         if (current == null || closed) {
             return Optional.empty();
@@ -179,19 +185,21 @@ final class FileSnapshotStore implements SnapshotStore {
         return isDamaged ? Optional.empty() : Optional.of(current);
     }
 
-    /** Notes that a snapshot is damaged or gone, which counts only if it is still current. */
+    /** Marks a snapshot as damaged or missing. Ignored if the snapshot is no longer current. */
     synchronized void foundDamaged(PublishedSnapshot snapshot) {
         isDamaged |= snapshot == current;
     }
 
-    /** Reads the files of a checkpoint that could not be exported. */
+    /**
+     * Verifies the files of a checkpoint whose export has failed, and marks it if they are damaged.
+     */
     void recheck(PublishedSnapshot snapshot) {
         try {
             if (files.firstDamaged(snapshot.index().orElseThrow()).isPresent()) {
                 foundDamaged(snapshot);
             }
         } catch (IOException notOpened) {
-            // That proves no damage. The scrub reads the files again.
+            // Failing to open a file does not prove damage. The scrub checks the files again.
         }
     }
 
@@ -230,7 +238,10 @@ final class FileSnapshotStore implements SnapshotStore {
         return new CheckpointWriter(this, disk, files);
     }
 
-    /** The files that the next checkpoint of a format may share. The caller releases them. */
+    /**
+     * Retains and returns the copies that the next checkpoint of this format may share. The caller
+     * must release them.
+     */
     synchronized List<CheckpointIndex.Copy> retainCopies(String format) {
         if (current == null
                 || isDamaged
@@ -247,7 +258,7 @@ final class FileSnapshotStore implements SnapshotStore {
         if (position < 1) {
             throw new IllegalArgumentException("snapshot position " + position + " is below 1");
         }
-        requireRoom(current == null ? 0 : current.info().size());
+        requireSpace(current == null ? 0 : current.info().size());
         String name = nextName() + AtomicFile.TEMPORARY_SUFFIX;
         DiskFile file = disk.open(name, true);
         try {
@@ -263,19 +274,19 @@ final class FileSnapshotStore implements SnapshotStore {
     @Override
     public synchronized Draft receive(SnapshotInfo info) throws IOException {
         checkOpen();
-        FileReception before = reception;
+        IncomingSnapshot before = reception;
         if (before != null && before.info().equals(info)) {
             return before;
         }
         if (before != null) {
-            before.giveUp();
+            before.abort();
         }
-        FileReception begun = FileReception.open(this, disk, info);
+        IncomingSnapshot begun = IncomingSnapshot.open(this, disk, info);
         reception = begun;
         return begun;
     }
 
-    synchronized void receptionOver(FileReception over) {
+    synchronized void receptionOver(IncomingSnapshot over) {
         if (reception == over) {
             reception = null;
         }
@@ -287,10 +298,10 @@ final class FileSnapshotStore implements SnapshotStore {
         PublishedSnapshot before = replaceCurrent(temporary, info, index);
         if (before != null) {
             try {
-                // Without the lock, which the engine's loop takes: removing large files is slow.
+                // Outside the lock, which the engine's loop needs: removing large files is slow.
                 before.replaced();
             } catch (IOException e) {
-                // The new one is current all the same. The old files go when they are next opened.
+                // The new snapshot is current anyway. The next start removes the old files.
             }
         }
     }
@@ -326,7 +337,10 @@ final class FileSnapshotStore implements SnapshotStore {
         return before;
     }
 
-    /** The next start finds a snapshot by its header, or refuses to begin. */
+    /**
+     * Reads the header back before publishing, because an unreadable header would prevent the next
+     * start.
+     */
     private void checkReadable(String name, SnapshotInfo info) throws IOException {
         try (DiskFile file = disk.open(name, false)) {
             Invariant.check(
@@ -340,18 +354,18 @@ final class FileSnapshotStore implements SnapshotStore {
         return new FileName(group, nextNumber()).toString();
     }
 
-    /** A number that no file of the current snapshot has, and none that was made since. */
+    /** A new number for a snapshot file or a checkpoint copy, higher than all numbers in use. */
     synchronized long nextNumber() {
         return ++lastNumber;
     }
 
     /** Throws if the bytes would use the reserve for the log and the state. */
-    void requireRoom(long bytes) throws IOException {
+    void requireSpace(long bytes) throws IOException {
         long spare = disk.spareBytes();
         if (bytes > spare) {
             throw new DiskFullException(
                     disk.description()
-                            + " has room for "
+                            + " has space for "
                             + spare
                             + " bytes of snapshots, and "
                             + bytes
@@ -426,7 +440,7 @@ final class FileSnapshotStore implements SnapshotStore {
         }
     }
 
-    /** Closes the files. A snapshot that is being read can be read to its end. */
+    /** Closes the files. Open streams can still be read to their end. */
     void close() throws IOException {
         try {
             closeFiles();
@@ -439,7 +453,7 @@ final class FileSnapshotStore implements SnapshotStore {
         if (closed) {
             return;
         }
-        FileReception left = reception;
+        IncomingSnapshot left = reception;
         if (left != null) {
             left.close();
         }

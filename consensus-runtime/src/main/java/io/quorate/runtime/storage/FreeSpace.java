@@ -5,23 +5,24 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;
 
-/** The room on the disk of a directory. */
+/** Measures free disk space, and recognizes errors caused by a full disk. */
 final class FreeSpace {
 
     /** The reserve for the log and the state that snapshots must not use. */
-    private static final long KEPT_BYTES = 256L << 20;
+    private static final long RESERVE_BYTES = 256L << 20;
 
-    /** On a small disk they leave this part of it. */
-    private static final int KEPT_PART = 8;
+    /** On a small disk, the reserve is the disk's size divided by this number. */
+    private static final int RESERVE_DIVISOR = 8;
 
-    /** With less than this a write may have failed for lack of room. */
-    private static final long NONE_BYTES = 1L << 20;
+    /** With less free space than this, a failed write is attributed to a full disk. */
+    private static final long FULL_BELOW_BYTES = 1L << 20;
 
     private FreeSpace() {}
 
     /**
-     * The free bytes for files; the largest number if the file system does not report them. The JDK
-     * then returns 0, so a 0 counts only if it comes twice and the disk has a size.
+     * The free space in bytes; {@link Long#MAX_VALUE} if the file system does not report it. The
+     * JDK returns 0 in that case, so 0 is trusted only if it is returned twice and the disk reports
+     * a total size.
      */
     static long bytes(Path path) {
         File file = path.toFile();
@@ -32,19 +33,20 @@ final class FreeSpace {
         return bytes == 0 && file.getTotalSpace() == 0 ? Long.MAX_VALUE : bytes;
     }
 
-    /** The free bytes for snapshots. */
+    /** The free space that snapshots may use, in bytes. */
     static long spareBytes(Path directory) {
-        long kept = Math.min(KEPT_BYTES, directory.toFile().getTotalSpace() / KEPT_PART);
+        long kept = Math.min(RESERVE_BYTES, directory.toFile().getTotalSpace() / RESERVE_DIVISOR);
         return Math.max(0, bytes(directory) - kept);
     }
 
     /**
-     * {@code failure}, or a {@link DiskFullException} if the disk is full. The JDK reports that
-     * only in the message, which the system may translate, so this also checks the free space.
+     * Converts {@code failure} to a {@link DiskFullException} if the disk is full, and otherwise
+     * returns it unchanged. The JDK reports a full disk only in the message, which the system may
+     * translate, so this also checks the free space.
      */
-    static IOException named(Path path, IOException failure) {
+    static IOException classify(Path path, IOException failure) {
         return isFull(path, failure)
-                ? new DiskFullException(path + " has no room", failure)
+                ? new DiskFullException(path + " cannot be written: the disk is full", failure)
                 : failure;
     }
 
@@ -53,6 +55,6 @@ final class FreeSpace {
         if (text.contains("no space left") || text.contains("quota exceeded")) {
             return true;
         }
-        return path.toFile().exists() && bytes(path) < NONE_BYTES;
+        return path.toFile().exists() && bytes(path) < FULL_BELOW_BYTES;
     }
 }

@@ -9,10 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The log of one group, as long as the storage is open. Thread-safe.
+ * The in-memory state of one group's log: its LSN range, its index and its unsynced records. It
+ * exists as long as the storage is open. Thread-safe.
  *
- * <p>Invariant: {@code firstLsn <= durableLsn + 1 <= lastLsn + 1}; the index ends with the newest
- * durable record, and the records behind it wait in memory.
+ * <p>Invariant: {@code firstLsn <= durableLsn + 1 <= lastLsn + 1}. The index ends with the newest
+ * durable record, and later records are held in memory.
  */
 final class GroupLog {
 
@@ -26,13 +27,13 @@ final class GroupLog {
     private long lastLsn;
     private long durableLsn;
 
-    /** The newest record in a batch. Used by the thread that writes batches. */
+    /** The newest record that was added to a batch. Used only by the thread that writes batches. */
     private long batchedLsn;
 
     /**
-     * A log without records.
+     * Creates an empty log.
      *
-     * @param firstLsn the LSN that its first record has, at most; records below are released
+     * @param firstLsn the lowest LSN that is still needed; records below it are released
      */
     GroupLog(int group, long firstLsn) {
         Invariant.check(firstLsn >= 1, "the log of group %d begins with LSN %d", group, firstLsn);
@@ -59,7 +60,7 @@ final class GroupLog {
         return durableLsn;
     }
 
-    /** Takes in a record that was found on disk. */
+    /** Indexes a record that recovery found on disk. */
     synchronized void recovered(Segment segment, WalBatchReader.Item item) {
         long lsn = item.lsn();
         boolean continues =
@@ -83,7 +84,7 @@ final class GroupLog {
         }
     }
 
-    /** The last LSN on disk, if records are missing behind it; otherwise 0. */
+    /** The last LSN found on disk, if later records are known to be missing; otherwise 0. */
     synchronized long endsEarlyAt() {
         return !index.isEmpty() && index.lastLsn() < lastLsn ? index.lastLsn() : 0;
     }
@@ -94,11 +95,14 @@ final class GroupLog {
         check();
     }
 
-    /** Called after each change. A mistake here would acknowledge records that are not durable. */
+    /**
+     * Checks the invariant after each change. A violation could acknowledge records that are not
+     * durable.
+     */
     private void check() {
         Invariant.check(
                 lastLsn - durableLsn == pending.size(),
-                "%d records wait, behind record %d and up to record %d",
+                "%d records wait, after record %d and up to record %d",
                 pending.size(),
                 durableLsn,
                 lastLsn);
@@ -109,15 +113,15 @@ final class GroupLog {
                 durableLsn);
         Invariant.check(
                 index.isEmpty() || index.firstLsn() <= firstLsn,
-                "group %d begins with record %d, and its index behind it",
+                "group %d begins with record %d, and its index begins later",
                 group,
                 firstLsn);
     }
 
     /**
-     * Takes records in.
+     * Appends records in memory.
      *
-     * @return the LSN of the first
+     * @return the LSN of the first record
      */
     synchronized long append(List<Bytes> records) {
         long first = lastLsn + 1;
@@ -128,14 +132,14 @@ final class GroupLog {
     }
 
     /**
-     * A record goes into a batch. A gap on disk would be damage for the next start.
+     * Checks that records enter batches without gaps, which the next start would treat as damage.
      *
-     * @param lsn the one behind the record that went into a batch before
+     * @param lsn the record that is being added to a batch
      */
     void batched(long lsn) {
         Invariant.check(
                 lsn == batchedLsn + 1,
-                "record %d of group %d is written behind record %d",
+                "record %d of group %d is written after record %d",
                 lsn,
                 group,
                 batchedLsn);
@@ -143,15 +147,15 @@ final class GroupLog {
     }
 
     /**
-     * Records were synced, one behind the other.
+     * Marks {@code count} consecutive records as durable, and indexes them.
      *
-     * @param lsn the LSN of the first: the oldest that was not
-     * @param offset where it is
-     * @return where the last one ends
+     * @param lsn the first of these records, which must be the oldest unsynced one
+     * @param offset the offset of that record in the segment
+     * @return the offset after the last record
      */
     synchronized long durable(long lsn, int count, Segment segment, long offset) {
         Invariant.check(
-                lsn == durableLsn + 1, "record %d is synced, behind record %d", lsn, durableLsn);
+                lsn == durableLsn + 1, "record %d is synced, after record %d", lsn, durableLsn);
         long at = offset;
         for (int i = 0; i < count; i++) {
             int length = pending.get(i).size();
@@ -164,8 +168,8 @@ final class GroupLog {
         return at;
     }
 
-    /** The place of a durable record. */
-    synchronized RecordIndex.Entry place(long lsn) {
+    /** The location of a durable record. */
+    synchronized RecordIndex.Entry location(long lsn) {
         checkPresent(lsn);
         return index.get(lsn);
     }
@@ -183,7 +187,7 @@ final class GroupLog {
             return WalBatchReader.payload(entry, group, lsn);
         } catch (IOException e) {
             synchronized (this) {
-                // The segment may have gone while it was read.
+                // The record may have been released, and its segment removed, during the read.
                 checkPresent(lsn);
             }
             throw new ConsensusException(
@@ -203,7 +207,7 @@ final class GroupLog {
     /**
      * Releases all records below {@code lsn}.
      *
-     * @return whether fewer segments are needed since
+     * @return whether this group now needs fewer segments
      */
     synchronized boolean release(long lsn) {
         if (lsn > durableLsn + 1) {

@@ -8,20 +8,21 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * The records and snapshots that a storage can give to a damaged peer, even if it is damaged too.
+ * Read access to the records and snapshots that a storage can serve to a damaged peer. The storage
+ * may itself be damaged.
  */
 public interface Holdings {
 
-    /** The logs that are in use, and their formats. */
+    /** The format of each log in use, by log number. */
     SortedMap<Integer, LogFormat> formats();
 
     /** The LSN of the oldest record of a log. */
     long firstLsn(int log);
 
-    /** The LSN of its newest durable record. */
+    /** The LSN of the newest durable record of a log. */
     long lastLsn(int log);
 
-    /** A record; empty if it is damaged or was released. */
+    /** Reads a record; empty if it is damaged or was released. */
     Optional<Bytes> record(int log, long lsn) throws IOException;
 
     /** The snapshots that belong to a log. */

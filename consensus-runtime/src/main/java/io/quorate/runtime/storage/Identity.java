@@ -6,7 +6,7 @@ import io.quorate.api.NodeId;
 import io.quorate.api.StorageContext;
 import java.util.UUID;
 
-/** The owner of a log. Only its engine ever changes. */
+/** The cluster, node and engine that a storage belongs to. Only the engine can change. */
 record Identity(ClusterId cluster, NodeId node, String engine, UUID incarnation) {
 
     static Identity of(StorageContext context, UUID incarnation) {
@@ -14,9 +14,9 @@ record Identity(ClusterId cluster, NodeId node, String engine, UUID incarnation)
     }
 
     /**
-     * Throws unless it is the log of {@code context}.
+     * Throws if the storage belongs to another cluster, node or engine than {@code context} names.
      *
-     * @param where for the message
+     * @param where the storage's location, for the error message
      */
     void checkOwner(StorageContext context, String where) {
         check("cluster", where, context.cluster(), cluster);

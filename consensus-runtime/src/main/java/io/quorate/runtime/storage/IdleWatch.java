@@ -2,7 +2,7 @@ package io.quorate.runtime.storage;
 
 import java.util.concurrent.Executor;
 
-/** Runs an action once a log has committed nothing for a whole period. */
+/** Runs an action once a log has committed nothing for a full period. */
 final class IdleWatch {
 
     private final Executor afterPeriod;
@@ -18,12 +18,12 @@ final class IdleWatch {
         this.action = action;
     }
 
-    /** Any thread. */
+    /** Records that the log is active. May be called on any thread. */
     void onCommit() {
         hasCommitted = true;
     }
 
-    /** Waits for the next idle period, unless it does so already. */
+    /** Starts watching for an idle period, unless a watch is already running. */
     void begin() {
         if (!isWatching) {
             isWatching = true;

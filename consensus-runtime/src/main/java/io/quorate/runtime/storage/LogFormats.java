@@ -6,16 +6,16 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.IntFunction;
 
-/** Names the logs of a storage that its one group still needs, and their formats. */
+/** Determines which logs of a single-group storage are still needed, and their formats. */
 @FunctionalInterface
 public interface LogFormats {
 
     /**
-     * The formats by the number of the log. Logs below the lowest number are given up. Empty if an
-     * engine has no format.
+     * The format of each needed log, by log number. Logs below the lowest number were released.
+     * Empty if any of the engines has no format.
      *
-     * @param owner the engine that the storage belongs to
-     * @param notes the notes of the storage
+     * @param owner the engine name that the storage is marked with
+     * @param notes reads the storage's metadata record of a group
      */
     SortedMap<Integer, LogFormat> byLog(String owner, IntFunction<Optional<Bytes>> notes);
 }

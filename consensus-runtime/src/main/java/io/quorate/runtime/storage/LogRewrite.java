@@ -8,10 +8,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A log in new segments that takes the place of a damaged one.
+ * Writes a repaired log into new segments, to replace a damaged log.
  *
- * <p>Invariant: the old segments do not change, and count until the manifest lists the new ones. So
- * a crash leaves one log or the other.
+ * <p>Invariant: the old segments are not modified, and remain the log until the manifest lists the
+ * new ones. So a crash leaves either the old or the new log.
  */
 final class LogRewrite implements AutoCloseable {
 
@@ -37,11 +37,11 @@ final class LogRewrite implements AutoCloseable {
         this.redundancy = redundancy;
         this.segmentBytes = segmentBytes;
         this.lastBatch = lastBatch;
-        // An earlier attempt may have written other batches to the same places.
+        // Remove the outlines of an earlier attempt, which may describe different batches.
         redundancy.remove(name -> OutlineFiles.isUnlisted(name, old));
     }
 
-    /** Sets the LSN of the first record of a log, which may have none. */
+    /** Sets the LSN at which a log starts, even if it has no records. */
     void begin(int log, long firstLsn) {
         firstLsns.put(log, firstLsn);
     }
@@ -96,7 +96,7 @@ final class LogRewrite implements AutoCloseable {
         }
     }
 
-    /** Makes the new segments the log. The next start removes the old ones. */
+    /** Switches the manifest to the new segments. The next start removes the old ones. */
     void commit() throws IOException {
         if (!isBegun) {
             beginBatch(0);
@@ -116,7 +116,7 @@ final class LogRewrite implements AutoCloseable {
     public void close() throws IOException {
         if (segment != null) {
             segment.close();
-            // A rewrite that has filled the disk must not leave it full.
+            // Remove the segments of a failed rewrite, which may have filled the disk.
             for (long number = segment.number();
                     !mayBeListed && number > old.lastSegment();
                     number--) {

@@ -9,13 +9,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a log from its first segment on, finds its end, and distinguishes a torn tail from damage.
- * Changes nothing.
+ * Reads a log from its first segment, finds its end, and distinguishes a torn tail from damage. It
+ * modifies nothing.
  *
- * <p>A batch is written only when the one before it is synced. So at the first place where no whole
- * batch continues the log, something synced is damaged if and only if the mark covers that place,
- * or a valid batch header is anywhere behind it. Otherwise there was at most one unfinished batch,
- * which was not reported to any listener, and the log ends there.
+ * <p>A batch is written only after the previous batch is synced. Consider the first offset at which
+ * no complete batch continues the log. Synced data is damaged if the {@link SyncedMark} covers that
+ * offset, or if a valid batch header follows anywhere after it. Otherwise at most one batch was
+ * being written, no listener was notified of it, and the log ends at that offset.
  */
 final class LogScan {
 
@@ -25,44 +25,44 @@ final class LogScan {
     private int segment;
     private long at = WalFormat.FIRST_BATCH;
 
-    /** The number of the next batch; 0 if any will do. */
+    /** The expected number of the next batch; 0 if it is not known yet. */
     private long expected;
 
     private @Nullable Segment lastBatchIn;
     private long lastBatchAt;
     private long lastBatchEnd;
 
-    /** Takes the records of whole batches, in order. */
+    /** Receives the records of complete batches, in order. */
     interface RecordSink {
-        /** May find that a record does not continue its group's log, and throw. */
+        /** May throw if the record's LSN does not continue its group's log. */
         void onRecord(Segment segment, Item item);
     }
 
     /**
      * The end of a log.
      *
-     * @param segment the index of the last segment of the log, which may have no batch
+     * @param segment the list index of the last segment in use, which may have no batch
      * @param at the offset of the next batch
-     * @param nextBatch its number
-     * @param rests the content behind it, of the last segment and of those that follow
-     * @param lastBatchIn the segment with the last whole batch, null if there is none
-     * @param lastBatchAt the offset at which that batch begins
-     * @param lastBatchEnd the offset at which it ends
+     * @param nextBatch the number of the next batch
+     * @param tails what follows the end of the log, in the last segment in use and each later one
+     * @param lastBatchIn the segment with the last complete batch; null if there is none
+     * @param lastBatchAt the offset at which that batch starts
+     * @param lastBatchEnd the offset at which that batch ends
      */
     record End(
             int segment,
             long at,
             long nextBatch,
-            List<SegmentRest> rests,
+            List<SegmentTail> tails,
             @Nullable Segment lastBatchIn,
             long lastBatchAt,
             long lastBatchEnd) {}
 
     /**
-     * A scan that has read nothing yet.
+     * Creates a scan without reading anything.
      *
      * @param segments all segments of the log, at least one
-     * @param mark the synced part of the log, as far as known
+     * @param mark how far the log is known to be synced
      */
     LogScan(List<Segment> segments, Mark mark, RecordSink sink) {
         this.segments = segments;
@@ -72,9 +72,10 @@ final class LogScan {
     }
 
     /**
-     * Reads all of it.
+     * Reads the entire log.
      *
      * @throws io.quorate.api.ConsensusException with {@link io.quorate.api.ConsensusError.Corrupt}
+     *     if synced data is damaged
      */
     End run() throws IOException {
         Found found = find();
@@ -97,7 +98,7 @@ final class LogScan {
 
     private boolean continues(Found found) throws IOException {
         if (!found.isHeader()) {
-            return goesOnInNextSegment();
+            return continuesInNextSegment();
         }
         if (expected > 0 && found.number() != expected) {
             throw current()
@@ -109,7 +110,7 @@ final class LogScan {
                                     + found.number()
                                     + " is in its place");
         }
-        if (!found.isWhole()) {
+        if (!found.isComplete()) {
             return false;
         }
         for (Item item : found.items()) {
@@ -124,18 +125,21 @@ final class LogScan {
         return true;
     }
 
-    /** A segment ends early if the next batch did not fit; then that begins the next segment. */
-    private boolean goesOnInNextSegment() throws IOException {
-        if (lastBatchIn == null || segment + 1 == segments.size() || current().isCut()) {
+    /**
+     * Moves to the next segment if the expected batch starts there. A segment ends early when the
+     * next batch does not fit into it.
+     */
+    private boolean continuesInNextSegment() throws IOException {
+        if (lastBatchIn == null || segment + 1 == segments.size() || current().isTruncated()) {
             return false;
         }
-        Segment behind = segments.get(segment + 1);
+        Segment later = segments.get(segment + 1);
         Invariant.check(
-                behind.number() == current().number() + 1,
-                "segment %d is read behind segment %d",
-                behind.number(),
+                later.number() == current().number() + 1,
+                "segment %d is read after segment %d",
+                later.number(),
                 current().number());
-        Found next = WalBatchReader.read(behind, WalFormat.FIRST_BATCH);
+        Found next = WalBatchReader.read(later, WalFormat.FIRST_BATCH);
         if (next.number() != expected) {
             return false;
         }
@@ -157,24 +161,24 @@ final class LogScan {
                             + " of segment "
                             + mark.segment());
         }
-        SegmentRest[] rests = new SegmentRest[segments.size() - segment];
-        for (int i = 0; i < rests.length; i++) {
-            Segment behind = segments.get(segment + i);
+        SegmentTail[] tails = new SegmentTail[segments.size() - segment];
+        for (int i = 0; i < tails.length; i++) {
+            Segment later = segments.get(segment + i);
             long from = i == 0 ? at : WalFormat.FIRST_BATCH;
-            // A batch with a valid header has a known size: nothing inside of it is a header.
+            // A valid header gives the batch's size, so do not search its payload for headers.
             long headersFrom = i == 0 ? Math.max(at, found.end()) : from;
-            rests[i] = SegmentRest.of(behind, from, headersFrom);
-            if (rests[i].header() >= 0) {
+            tails[i] = SegmentTail.of(later, from, headersFrom);
+            if (tails[i].header() >= 0) {
                 throw last.corrupt(
                         found.damageOffset(),
                         found.problem()
                                 + ", though a later batch is at "
-                                + rests[i].header()
+                                + tails[i].header()
                                 + " of segment "
-                                + behind.number());
+                                + later.number());
             }
         }
         long next = Math.max(expected, mark.batch() + 1);
-        return new End(segment, at, next, List.of(rests), lastBatchIn, lastBatchAt, lastBatchEnd);
+        return new End(segment, at, next, List.of(tails), lastBatchIn, lastBatchAt, lastBatchEnd);
     }
 }

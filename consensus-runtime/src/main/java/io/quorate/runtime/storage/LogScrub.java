@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Reads the segments of a log in use, one in each step, and completes their outlines. It opens
- * files by name, as the next start would.
+ * Checks the segments of a running log for damage, one in each step, and writes any missing
+ * outlines. It reopens files by name, as the next start would, so it also detects deleted files.
  */
 final class LogScrub {
 
@@ -26,9 +26,9 @@ final class LogScrub {
     }
 
     /**
-     * Checks the next segment, and returns the number of its bytes in use.
+     * Checks the next segment, and returns the number of bytes checked.
      *
-     * @throws ConsensusException with {@link ConsensusError.Corrupt}
+     * @throws ConsensusException with {@link ConsensusError.Corrupt} if the log is damaged
      */
     long step() throws IOException {
         Manifest listed = manifest.get();
@@ -56,14 +56,14 @@ final class LogScrub {
 
     private void checkNames(Manifest listed) throws IOException {
         Set<String> names = new HashSet<>(disk.list());
-        checkThere(names, SyncedMark.NAME);
+        checkExists(names, SyncedMark.NAME);
         // Segments may have been released while the names were read.
         for (long n = manifest.get().firstSegment(); n <= listed.lastSegment(); n++) {
-            checkThere(names, WalFormat.segmentName(n));
+            checkExists(names, WalFormat.segmentName(n));
         }
     }
 
-    private void checkThere(Set<String> names, String name) {
+    private void checkExists(Set<String> names, String name) {
         if (!names.contains(name)) {
             throw new ConsensusError.Corrupt(
                             disk.description() + "/" + name, 0, "this file of the log is missing")
@@ -77,7 +77,7 @@ final class LogScrub {
         long at = WalFormat.FIRST_BATCH;
         while (at < end) {
             WalBatchReader.Found found = WalBatchReader.read(segment, at);
-            if (!found.isWhole()) {
+            if (!found.isComplete()) {
                 throw segment.corrupt(found.damageOffset(), found.problem());
             }
             at = found.end();

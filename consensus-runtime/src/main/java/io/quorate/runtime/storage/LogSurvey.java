@@ -14,18 +14,18 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a damaged log together with its outlines, and establishes every record that it had. Changes
- * nothing.
+ * Reads a damaged log together with its outlines, to determine every record that the log contained.
+ * It modifies nothing.
  *
- * <p>It succeeds only if the batches follow each other without a gap, each intact or outlined, and
- * no further one can have been synced.
+ * <p>The survey succeeds only if the batch numbers have no gaps, each batch is intact or has an
+ * outline, and no later batch can have been synced.
  */
 final class LogSurvey implements AutoCloseable {
 
     /**
-     * A record of the log.
+     * A record that the log contained.
      *
-     * @param intactIn its segment; null if the record is damaged
+     * @param intactIn the segment that holds the record; null if the record is damaged
      */
     record Surveyed(WalBatchReader.Item item, Bytes outline, @Nullable Segment intactIn) {}
 
@@ -35,8 +35,11 @@ final class LogSurvey implements AutoCloseable {
     private final TreeMap<Long, Segment> segments = new TreeMap<>();
     private final TreeMap<Integer, List<Surveyed>> logs = new TreeMap<>();
 
-    /** The segments that cannot be read after their last known batch. That part counts as lost. */
-    private final Set<Long> unreadableRests = new HashSet<>();
+    /**
+     * The segments that are unreadable after their last known batch. The unreadable part counts as
+     * lost.
+     */
+    private final Set<Long> unreadableTails = new HashSet<>();
 
     private SyncedMark.Mark end = SyncedMark.Mark.NONE;
     private boolean isLastIntact = true;
@@ -52,8 +55,9 @@ final class LogSurvey implements AutoCloseable {
     /**
      * Reads all segments.
      *
-     * @param mark empty if it is lost
-     * @throws ConsensusException with {@link ConsensusError.Corrupt} if a record may be unknown
+     * @param mark the stored sync marker; empty if it is lost
+     * @throws ConsensusException with {@link ConsensusError.Corrupt} if the log may have contained
+     *     records that the survey cannot identify
      */
     void run(Optional<SyncedMark.Stored> mark) throws IOException {
         for (long number = manifest.firstSegment(); number <= manifest.lastSegment(); number++) {
@@ -74,11 +78,14 @@ final class LogSurvey implements AutoCloseable {
         }
     }
 
-    /** Without the mark, other bytes than zeros may be a synced batch whose outline was lost. */
+    /**
+     * Whether only zeros follow the last known batch. Without the sync marker, any other bytes may
+     * be a synced batch whose outline was lost.
+     */
     private boolean isBlankAfterEnd() throws IOException {
         for (Segment segment : segments.tailMap(end.segment()).values()) {
             long from = segment.number() == end.segment() ? end.end() : WalFormat.FIRST_BATCH;
-            if (SegmentRest.of(segment, from, from).dirtyEnd() > from) {
+            if (SegmentTail.of(segment, from, from).dirtyEnd() > from) {
                 return false;
             }
         }
@@ -109,7 +116,7 @@ final class LogSurvey implements AutoCloseable {
         try {
             segments.put(number, Segment.open(disk, manifest.identity().incarnation(), number));
         } catch (ConsensusException unusable) {
-            // It counts as lost.
+            // Treat the segment as lost.
         }
     }
 
@@ -121,23 +128,23 @@ final class LogSurvey implements AutoCloseable {
         while (take(number, at, outlines.get(at))) {
             at = end.end();
         }
-        boolean goesOn =
+        boolean continues =
                 outlines.ceilingKey(at) != null || (segment != null && hasBatchAfter(segment, at));
-        if (goesOn) {
+        if (continues) {
             throw unknown(number, at, "a batch is lost together with its outline");
         }
     }
 
     private boolean hasBatchAfter(Segment segment, long at) throws IOException {
         try {
-            return SegmentRest.of(segment, at, at + WalFormat.SECTOR).header() >= 0;
+            return SegmentTail.of(segment, at, at + WalFormat.SECTOR).header() >= 0;
         } catch (ConsensusException unreadable) {
-            unreadableRests.add(segment.number());
+            unreadableTails.add(segment.number());
             return false;
         }
     }
 
-    /** Takes the batch at an offset, and returns whether there is one. */
+    /** Adds the batch at an offset to the survey, and returns whether there is one. */
     private boolean take(long number, long at, OutlineFormat.@Nullable Batch outlined)
             throws IOException {
         Segment segment = segments.get(number);
@@ -160,7 +167,7 @@ final class LogSurvey implements AutoCloseable {
         try {
             found = WalBatchReader.read(segment, at);
         } catch (ConsensusException unreadable) {
-            unreadableRests.add(segment.number());
+            unreadableTails.add(segment.number());
             return false;
         }
         if (found.isHeader()) {
@@ -168,7 +175,7 @@ final class LogSurvey implements AutoCloseable {
             checkNext(segment.number(), at, found.number());
             isLastOutlined = false;
         }
-        if (!found.isWhole()) {
+        if (!found.isComplete()) {
             return false;
         }
         follow(segment.number(), at, found.number(), found.end());
@@ -216,25 +223,28 @@ final class LogSurvey implements AutoCloseable {
                     stored.mark().end(),
                     "the last batch is lost together with its outline");
         }
-        if (!stored.reach().isClosed() || !stored.mark().equals(end)) {
-            // After a crash at the end of a repair, the mark is still that of the old segments.
-            long reach = stored.reach().segment();
+        if (!stored.upperBound().isClosed() || !stored.mark().equals(end)) {
+            // After a crash at the end of a repair, the marker still refers to the old segments.
+            long upperBound = stored.upperBound().segment();
             checkTail(
                     stored.mark().segment() < manifest.firstSegment()
                             ? manifest.lastSegment()
-                            : Math.min(reach, manifest.lastSegment()));
+                            : Math.min(upperBound, manifest.lastSegment()));
         }
     }
 
-    /** A crash may have lost the newest mark and outlines, so the log itself must show its end. */
-    private void checkTail(long reach) throws IOException {
+    /**
+     * Throws unless the end of the log is undamaged. A crash may have lost the newest sync marker
+     * and outlines, so only the segments themselves can show where the log ends.
+     */
+    private void checkTail(long upperBound) throws IOException {
         long from = Math.max(end.segment(), manifest.firstSegment());
-        for (long number = from; number <= Math.max(from, reach); number++) {
+        for (long number = from; number <= Math.max(from, upperBound); number++) {
             Segment segment = segments.get(number);
             if (segment == null
-                    || unreadableRests.contains(number)
-                    || segment.isCut()
-                    || !segment.isNamed()
+                    || unreadableTails.contains(number)
+                    || segment.isTruncated()
+                    || !segment.hasValidHeader()
                     || !isLastIntact) {
                 throw unknown(
                         number,

@@ -19,11 +19,11 @@ final class LogWriter {
     private long number;
 
     /**
-     * A writer that continues at the end of a log.
+     * Creates a writer that appends to an existing log.
      *
-     * @param active the segment to write to, null to begin with a new one
+     * @param active the segment to write to; null to start a new one
      * @param at the offset of the next batch
-     * @param number its number
+     * @param number the number of the next batch
      */
     LogWriter(SegmentFiles files, SyncedMark mark, @Nullable Segment active, long at, long number) {
         this.files = files;
@@ -35,15 +35,16 @@ final class LogWriter {
     }
 
     /**
-     * Begins a batch for a first record of this size, in the next segment if it does not fit.
+     * Starts a batch whose first record has this payload size, in the next segment if the record
+     * does not fit into the current one.
      *
-     * @return false if the disk has no room for the next segment; then nothing has changed
+     * @return false if the disk is too full for the next segment; then nothing has changed
      */
     boolean begin(int firstPayload) throws IOException {
         if (active == null || !fits(WalFormat.recordSize(firstPayload))) {
-            // No copy of the mark may be older than a segment that is removed.
-            mark.settle(redundancy.reach(active == null ? 1 : active.number() + 1, false));
-            mark.settle();
+            // Sync the marker first: neither of its copies may be older than a removed segment.
+            mark.sync(redundancy.upperBound(active == null ? 1 : active.number() + 1, false));
+            mark.sync();
             Segment next = files.next();
             if (next == null) {
                 return false;
@@ -60,18 +61,18 @@ final class LogWriter {
         return true;
     }
 
-    /** Whether a batch with records of this size together can be added to the segment. */
+    /** Whether a batch whose records total {@code body} bytes fits into the current segment. */
     boolean fits(long body) {
         return active != null && at + WalFormat.batchSize(body) <= active.size();
     }
 
-    /** Adds a record to the batch, which fits. */
+    /** Adds a record to the batch. The caller has checked that it {@link #fits}. */
     void add(GroupLog log, long lsn, Bytes payload) {
         batch.add(log.group(), lsn, payload);
         redundancy.added(log.group(), lsn, payload);
     }
 
-    /** The segment of the present batch, or of the last one until the next is begun. */
+    /** The segment of the batch that was started last. */
     Segment segment() {
         if (active == null) {
             throw new IllegalStateException("no batch was begun");
@@ -84,9 +85,9 @@ final class LogWriter {
     }
 
     /**
-     * Makes the batch durable, and says so in the mark.
+     * Writes and syncs the batch, and then advances the {@link SyncedMark}.
      *
-     * @return where its last record ends
+     * @return the offset after the batch's last record
      */
     long commit() throws IOException {
         Mark synced = mark.mark();
@@ -114,9 +115,9 @@ final class LogWriter {
         return end;
     }
 
-    /** Makes the mark durable, twice. */
+    /** Records a clean shutdown in both copies of the {@link SyncedMark}, durably. */
     void close() throws IOException {
-        mark.settle(redundancy.reach(active == null ? 1 : active.number(), true));
-        mark.settleBoth();
+        mark.sync(redundancy.upperBound(active == null ? 1 : active.number(), true));
+        mark.syncBothCopies();
     }
 }

@@ -19,15 +19,15 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists the segments that must exist, and the released records of each group. Written as a whole,
- * after segments are created and before segments are removed.
+ * Lists the segments that must exist, and how far each group has released its log. It is replaced
+ * atomically, after segments are created and before segments are removed.
  *
- * <p>Its last four bytes are a checksum of all others, in each version of the format.
+ * <p>In every version of the format, the last four bytes are a checksum of all preceding bytes.
  *
  * @param identity the owner of the log
  * @param firstSegment the number of the oldest segment
- * @param lastSegment the number of the newest, one less than {@code firstSegment} if there is none
- * @param released by group, the LSN below which records may be missing; 1 for others
+ * @param lastSegment the number of the newest segment; {@code firstSegment - 1} if there is none
+ * @param released for each group, the LSN below which records may be missing; 1 for unlisted groups
  */
 record Manifest(
         Identity identity, long firstSegment, long lastSegment, SortedMap<Integer, Long> released) {
@@ -54,21 +54,24 @@ record Manifest(
         return segment >= firstSegment && segment <= lastSegment;
     }
 
-    /** With another engine. */
+    /** A copy that names another engine as the owner. */
     Manifest ownedBy(String engine) {
         Identity owner =
                 new Identity(identity.cluster(), identity.node(), engine, identity.incarnation());
         return new Manifest(owner, firstSegment, lastSegment, released);
     }
 
-    /** With one more segment. */
+    /** A copy that lists one more segment. */
     Manifest withSegment(long number) {
         Invariant.check(
-                number == lastSegment + 1, "segment %d is made behind %d", number, lastSegment);
+                number == lastSegment + 1,
+                "segment %d is created after segment %d",
+                number,
+                lastSegment);
         return new Manifest(identity, firstSegment, number, released);
     }
 
-    /** Without segments before {@code first}, whose records are released. */
+    /** A copy without the segments before {@code first}, whose records are all released. */
     Manifest withReleased(long first, SortedMap<Integer, Long> newReleased) {
         Invariant.check(
                 first >= firstSegment,
@@ -79,7 +82,10 @@ record Manifest(
         return new Manifest(identity, first, lastSegment, newReleased);
     }
 
-    /** Records that were released may be gone: the next start must not look for them. */
+    /**
+     * A release can never be undone: the records may be gone, so the next start must not expect
+     * them.
+     */
     private static void checkReleased(int group, long before, @Nullable Long now) {
         Invariant.check(
                 now != null && now >= before,
@@ -99,10 +105,11 @@ record Manifest(
     }
 
     /**
-     * The manifest of a log.
+     * Reads the manifest, and checks its owner.
      *
-     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Corrupt}, or {@link
-     *     ConsensusError.Mismatch} if it is of another format or not the log of {@code context}
+     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Corrupt} if it is
+     *     damaged, or {@link ConsensusError.Mismatch} if it has another format version or another
+     *     owner than {@code context}
      */
     static Manifest read(Disk disk, StorageContext context) throws IOException {
         Manifest manifest = readAny(disk);
@@ -110,7 +117,7 @@ record Manifest(
         return manifest;
     }
 
-    /** The manifest of a log of any owner. */
+    /** Reads the manifest without checking its owner. */
     static Manifest readAny(Disk disk) throws IOException {
         String where = disk.description() + "/" + NAME;
         ByteBuffer bytes;
@@ -161,7 +168,7 @@ record Manifest(
         try {
             return fields(in.order(ByteOrder.LITTLE_ENDIAN).position(12));
         } catch (BufferUnderflowException | IllegalArgumentException e) {
-            throw corrupt(where, "it makes no sense: " + e);
+            throw corrupt(where, "it is malformed: " + e);
         }
     }
 

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 
-/** The contents of a {@link MemoryStorage}, which outlive it. */
+/** The data of a {@link MemoryStorage}, which survives closing and reopening that storage. */
 final class MemoryContents {
 
     private final StorageContext owner;

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 
-/** A log in memory. A record counts as durable once it was reported to the listener. */
+/** A log in memory. A record counts as durable once it has been reported to the listener. */
 final class MemoryLog implements ReplicaLog {
 
     /** The records, which outlive the log object. Guarded by itself. */

@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Keeps everything in the memory of the process, by directory: the contents survive a closed
- * replica, and another replica with the same directory finds them.
+ * A storage that keeps everything in the process's memory, keyed by directory. The data survives
+ * closing a replica: a new replica with the same directory finds it.
  */
 public final class MemoryStorageProvider implements StorageProvider {
 

@@ -9,7 +9,10 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 
-/** The note of a group, in a separate file that is replaced as a whole. */
+/**
+ * Stores a group's metadata record ({@link io.quorate.api.Storage#note}) in a checksummed file that
+ * is replaced atomically.
+ */
 final class NoteFile {
 
     static final int BYTES_MAX = 16 << 20;
@@ -48,9 +51,10 @@ final class NoteFile {
     }
 
     /**
-     * The note of a group; nothing if there was never one.
+     * Reads a group's metadata record; empty if none was ever written.
      *
-     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Corrupt}
+     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Corrupt} if the file is
+     *     damaged
      */
     static Optional<Bytes> read(Disk disk, UUID incarnation, int group) throws IOException {
         String name = name(group);
@@ -79,7 +83,7 @@ final class NoteFile {
                         && in.getLong() == incarnation.getLeastSignificantBits()
                         && in.getInt() == group;
         if (!ours) {
-            throw corrupt(where, "it is no note of this storage");
+            throw corrupt(where, "it is not a metadata record of this storage");
         }
         byte[] note = new byte[end - HEADER_BYTES];
         in.get(note);
@@ -87,9 +91,10 @@ final class NoteFile {
     }
 
     /**
-     * Reads the notes of all groups.
+     * Verifies the metadata records of all groups.
      *
-     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Corrupt}
+     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Corrupt} if one is
+     *     damaged
      */
     static void checkAll(Disk disk, UUID incarnation) throws IOException {
         for (String name : disk.list()) {

@@ -13,18 +13,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The files with the outlines of the segments. Thread-safe.
+ * The outline files, one for each segment. An outline is a record without its commands; a repair
+ * uses it to learn what a damaged record contained. Thread-safe.
  *
- * <p>Invariant: an entry is written only after its batch is durable. Any entry may be absent, so no
- * write of the log waits for a sync of these files.
+ * <p>Invariant: a batch's entry is written only after the batch is durable. Any entry may be
+ * absent, so no write to the log waits for a sync of these files.
  */
 final class OutlineFiles {
 
     private static final Logger LOG = LoggerFactory.getLogger(OutlineFiles.class);
     private static final String PREFIX = "outline-";
 
-    /** An unreadable sector costs the entries in this many bytes. */
-    private static final int PIECE_BYTES = 64 << 10;
+    /** The size of one read. An unreadable sector loses the entries in that read, but no others. */
+    private static final int CHUNK_BYTES = 64 << 10;
 
     private final Disk disk;
     private final TreeSet<Long> unsynced = new TreeSet<>();
@@ -40,7 +41,7 @@ final class OutlineFiles {
         return name.startsWith(PREFIX);
     }
 
-    /** Whether a file has the outlines of a segment that is no part of the log. */
+    /** Whether {@code name} is the outline file of a segment that the manifest does not list. */
     static boolean isUnlisted(String name, Manifest manifest) {
         return isName(name)
                 && (name.compareTo(name(manifest.firstSegment())) < 0
@@ -54,26 +55,26 @@ final class OutlineFiles {
     /** The intact entries of a segment, by the offset of their batch. */
     NavigableMap<Long, OutlineFormat.Batch> read(UUID incarnation, long segment)
             throws IOException {
-        try (DiskFile read = openIfThere(segment)) {
+        try (DiskFile read = openIfExists(segment)) {
             if (read == null) {
                 return new TreeMap<>();
             }
             byte[] bytes = new byte[Math.toIntExact(read.size())];
-            for (int at = 0; at < bytes.length; at += PIECE_BYTES) {
-                int length = Math.min(PIECE_BYTES, bytes.length - at);
+            for (int at = 0; at < bytes.length; at += CHUNK_BYTES) {
+                int length = Math.min(CHUNK_BYTES, bytes.length - at);
                 RereadingDisk.readUnlessDamaged(read, at, ByteBuffer.wrap(bytes, at, length));
             }
             return OutlineFormat.read(bytes, incarnation, segment);
         }
     }
 
-    private synchronized @Nullable DiskFile openIfThere(long segment) throws IOException {
+    private synchronized @Nullable DiskFile openIfExists(long segment) throws IOException {
         return disk.list().contains(name(segment)) ? disk.open(name(segment), false) : null;
     }
 
     /**
-     * Adds an entry, unless the disk is full or the file cannot be opened; the scrub adds it later
-     * then.
+     * Appends an entry. If the disk is full or the file cannot be opened, skips it; the scrub adds
+     * it later.
      */
     synchronized void append(long segment, ByteBuffer entry) throws IOException {
         try {
@@ -94,13 +95,16 @@ final class OutlineFiles {
         }
     }
 
-    /** Makes the entries durable, unless no file can be opened now. Appends go on meanwhile. */
+    /**
+     * Syncs the written entries without blocking appends. If a file cannot be opened, the next call
+     * retries.
+     */
     void sync() throws IOException {
         List<Long> segments = takeUnsynced();
         try {
             sync(segments);
         } catch (FileSystemException notOpened) {
-            // No sync has failed: that throws a plain IOException.
+            // Only opening failed, so a retry is safe. A failed sync throws a plain IOException.
             LOG.debug("the outlines of segments {} are synced later", segments, notOpened);
             synchronized (this) {
                 unsynced.addAll(segments);
@@ -110,7 +114,7 @@ final class OutlineFiles {
 
     private void sync(List<Long> segments) throws IOException {
         for (long segment : segments) {
-            try (DiskFile written = openIfThere(segment)) {
+            try (DiskFile written = openIfExists(segment)) {
                 if (written != null) {
                     written.sync();
                 }
@@ -123,7 +127,10 @@ final class OutlineFiles {
         }
     }
 
-    /** No later sync would write the same bytes, so the scrub begins another file. */
+    /**
+     * Removes a file whose sync failed on a full disk. A later sync would not write the lost bytes,
+     * so the scrub recreates the file.
+     */
     private void removeUnsyncable(long segment) throws IOException {
         try {
             remove(segment);
@@ -143,7 +150,7 @@ final class OutlineFiles {
         disk.remove(name(segment));
     }
 
-    /** The next append opens its file again, or creates it if it was lost. */
+    /** Closes the current file. The next append reopens it, or recreates it if it was lost. */
     synchronized void closeFile() throws IOException {
         DiskFile open = file;
         file = null;

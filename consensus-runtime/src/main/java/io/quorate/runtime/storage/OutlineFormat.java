@@ -11,8 +11,8 @@ import java.util.UUID;
 import java.util.zip.CRC32C;
 
 /**
- * The bytes of the outlines of a segment, little endian: an entry for each synced batch, in any
- * order, with any bytes between them.
+ * The format of an outline file, little-endian: one entry for each synced batch of the segment, in
+ * any order, possibly with garbage between entries.
  *
  * <pre>
  * entry                              record
@@ -25,7 +25,8 @@ import java.util.zip.CRC32C;
  *  28  records
  * </pre>
  *
- * <p>The checksum is a CRC32C of the batch's {@link Place}, and of the entry from byte 8 on.
+ * <p>The checksum is a CRC32C of the batch's {@link LogLocation}, followed by the entry from byte 8
+ * on.
  */
 final class OutlineFormat {
 
@@ -40,7 +41,9 @@ final class OutlineFormat {
 
     private OutlineFormat() {}
 
-    /** The place of a record in its segment, and its outline; that is empty if it has none. */
+    /**
+     * A record's location in its segment, and its outline, which is empty if the record has none.
+     */
     record Outlined(WalBatchReader.Item item, Bytes outline) {}
 
     /** The entry of a batch. */
@@ -80,7 +83,10 @@ final class OutlineFormat {
                             && size <= file.length - at
                             && in.getInt(at + CHECKSUM_AT)
                                     == checksum(
-                                            in, at, size, new Place(incarnation, segment, offset));
+                                            in,
+                                            at,
+                                            size,
+                                            new LogLocation(incarnation, segment, offset));
             if (isEntry) {
                 Bytes body = Bytes.wrap(file, at + ENTRY_HEADER, size - ENTRY_HEADER);
                 batches.put(
@@ -93,13 +99,13 @@ final class OutlineFormat {
         return batches;
     }
 
-    private static int checksum(ByteBuffer bytes, int at, int size, Place place) {
-        CRC32C crc = place.beginChecksum();
+    private static int checksum(ByteBuffer bytes, int at, int size, LogLocation location) {
+        CRC32C crc = location.beginChecksum();
         crc.update(bytes.duplicate().limit(at + size).position(at + SIZE_AT));
         return (int) crc.getValue();
     }
 
-    /** Encodes one entry after the other. Not thread-safe. */
+    /** Encodes entries one at a time, reusing its buffer. Not thread-safe. */
     static final class Writer {
 
         private ByteBuffer buffer = WalFormat.allocate(WalFormat.SECTOR).position(ENTRY_HEADER);
@@ -112,12 +118,17 @@ final class OutlineFormat {
             outline.copyTo(buffer.putInt(group).putInt(length).putLong(lsn).putInt(outline.size()));
         }
 
-        /** The entry of the records that were added. Valid until the next one is added. */
-        ByteBuffer finish(Place place, long number, long end) {
+        /**
+         * Returns the entry for the records added since the last call. The buffer is valid until
+         * the next {@link #add}.
+         */
+        ByteBuffer finish(LogLocation location, long number, long end) {
             int size = buffer.position();
-            buffer.putInt(0, MAGIC).putInt(SIZE_AT, size).putInt(OFFSET_AT, (int) place.offset());
+            buffer.putInt(0, MAGIC)
+                    .putInt(SIZE_AT, size)
+                    .putInt(OFFSET_AT, (int) location.offset());
             buffer.putInt(END_AT, (int) end).putLong(NUMBER_AT, number);
-            buffer.putInt(CHECKSUM_AT, checksum(buffer, 0, size, place));
+            buffer.putInt(CHECKSUM_AT, checksum(buffer, 0, size, location));
             return buffer.position(ENTRY_HEADER).slice(0, size);
         }
     }

@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A writable view of a directory that does not change its files: changes are kept in memory, and
- * are lost with this object.
+ * A copy-on-write view of a directory, for trial starts. Writes are kept in memory and never reach
+ * the underlying files.
  */
 final class OverlayDisk implements Disk {
 
@@ -67,10 +67,13 @@ final class OverlayDisk implements Disk {
 
     @Override
     public void sync() {
-        // Nothing outlives this.
+        // Changes exist only in memory, so there is nothing to sync.
     }
 
-    /** For reading a stored checkpoint. A trial takes none. */
+    /**
+     * The underlying directory, so that a stored checkpoint can be read. A trial start writes no
+     * checkpoint.
+     */
     @Override
     public Optional<Path> location() {
         return below.location();
@@ -81,7 +84,7 @@ final class OverlayDisk implements Disk {
         return below.description();
     }
 
-    /** Closes the files below. */
+    /** Closes the underlying files. */
     synchronized void close() throws IOException {
         for (DiskFile file : opened) {
             file.close();
@@ -95,7 +98,9 @@ final class OverlayDisk implements Disk {
         private final @Nullable DiskFile below;
         private final TreeMap<Long, byte[]> pages = new TreeMap<>();
 
-        /** The offset from which on the underlying file no longer counts. */
+        /**
+         * The length of the underlying file's prefix that is still visible; truncation reduces it.
+         */
         private long belowEnd;
 
         private long size;
@@ -116,23 +121,23 @@ final class OverlayDisk implements Disk {
             long at = offset;
             while (source.hasRemaining()) {
                 int within = (int) (at % PAGE);
-                byte[] piece = new byte[Math.min(PAGE - within, source.remaining())];
-                source.get(piece);
-                put(at / PAGE, within, piece);
-                at += piece.length;
+                byte[] chunk = new byte[Math.min(PAGE - within, source.remaining())];
+                source.get(chunk);
+                put(at / PAGE, within, chunk);
+                at += chunk.length;
             }
             size = Math.max(size, at);
         }
 
-        private void put(long number, int within, byte[] piece) throws IOException {
-            boolean isZero = Arrays.equals(piece, 0, piece.length, ZEROS, 0, piece.length);
-            if (isZero && piece.length == PAGE) {
-                // Room for records is written full of zeros, which need no memory.
+        private void put(long number, int within, byte[] chunk) throws IOException {
+            boolean isZero = Arrays.equals(chunk, 0, chunk.length, ZEROS, 0, chunk.length);
+            if (isZero && chunk.length == PAGE) {
+                // New segments are filled with zeros, so share one page for them.
                 pages.put(number, ZEROS);
                 return;
             }
             byte[] page = page(number).clone();
-            System.arraycopy(piece, 0, page, within, piece.length);
+            System.arraycopy(chunk, 0, page, within, chunk.length);
             pages.put(number, page);
         }
 
@@ -158,19 +163,22 @@ final class OverlayDisk implements Disk {
             long until = offset + read;
             while (at < until) {
                 target.limit(target.position() + (int) Math.min(until - at, runFrom(at)));
-                int piece = target.remaining();
+                int chunk = target.remaining();
                 if (below == null || at >= belowEnd || pages.containsKey(at / PAGE)) {
-                    target.put(page(at / PAGE), (int) (at % PAGE), piece);
+                    target.put(page(at / PAGE), (int) (at % PAGE), chunk);
                 } else {
                     below.read(at, target);
                 }
-                at += piece;
+                at += chunk;
             }
             target.limit(end);
             return read;
         }
 
-        /** How many bytes from {@code at} on lie in one page, or all in the file below. */
+        /**
+         * The length of the range starting at {@code at} that can be read in one operation: from a
+         * single page, or entirely from the underlying file.
+         */
         private long runFrom(long at) {
             long number = at / PAGE;
             long pageEnd = (number + 1) * PAGE;
@@ -196,12 +204,12 @@ final class OverlayDisk implements Disk {
 
         @Override
         public void sync() {
-            // Nothing outlives this.
+            // Changes exist only in memory, so there is nothing to sync.
         }
 
         @Override
         public void close() {
-            // The disk closes the files below.
+            // OverlayDisk.close closes the underlying files.
         }
     }
 }

@@ -8,7 +8,9 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 
-/** The file of a current snapshot, or of an older one that is still being read. */
+/**
+ * The reference-counted file of the current snapshot, or of an older one that is still being read.
+ */
 final class PublishedSnapshot {
 
     private final Disk disk;
@@ -18,10 +20,13 @@ final class PublishedSnapshot {
     private final Optional<CheckpointIndex> index;
     private final CheckpointFiles files;
 
-    /** The number of readers, and one more while it is current. Guarded by this. */
+    /** The number of readers, plus one while the snapshot is current. Guarded by this. */
     private int uses = 1;
 
-    /** Guarded by this. */
+    /**
+     * False once the snapshot is replaced, so that the last release deletes its files. Guarded by
+     * this.
+     */
     private boolean kept = true;
 
     /** Retains the copies that {@code index} lists, until the snapshot is removed. */
@@ -41,17 +46,17 @@ final class PublishedSnapshot {
         copies().forEach(copy -> files.retain(copy.number()));
     }
 
-    /** The list of its files, if it is a checkpoint. */
+    /** The list of the snapshot's files, if it is a checkpoint. */
     Optional<CheckpointIndex> index() {
         return index;
     }
 
-    /** The files of a checkpoint; none of a stream. */
+    /** The files of a checkpoint; empty for a streamed snapshot. */
     List<CheckpointIndex.Copy> copies() {
         return index.map(CheckpointIndex::copies).orElse(List.of());
     }
 
-    /** The size of those files. */
+    /** The total size of the checkpoint's files. */
     long copiedBytes() {
         return copies().stream().mapToLong(CheckpointIndex.Copy::size).sum();
     }
@@ -84,7 +89,10 @@ final class PublishedSnapshot {
         }
     }
 
-    /** Another one is current. */
+    /**
+     * Called when a newer snapshot is current. The files are deleted after the last reader has
+     * finished.
+     */
     void replaced() throws IOException {
         synchronized (this) {
             kept = false;
@@ -92,18 +100,18 @@ final class PublishedSnapshot {
         release();
     }
 
-    /** A piece of the state, empty at its end. */
+    /** Reads a chunk of the state; empty at the end. */
     Bytes read(long offset, int bytesMax) throws IOException {
         if (offset < 0 || offset > info.size() || bytesMax < 0) {
             throw new IllegalArgumentException(
                     bytesMax + " bytes from " + offset + " on of a snapshot of " + info.size());
         }
         int length = (int) Math.min(bytesMax, info.size() - offset);
-        byte[] piece = new byte[length];
+        byte[] chunk = new byte[length];
         long at = SnapshotFormat.stateOffset(info.header().size()) + offset;
-        if (file.read(at, ByteBuffer.wrap(piece)) < length) {
+        if (file.read(at, ByteBuffer.wrap(chunk)) < length) {
             throw new IOException("the snapshot at " + info.position() + " has lost its end");
         }
-        return Bytes.wrap(piece);
+        return Bytes.wrap(chunk);
     }
 }

@@ -10,13 +10,13 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 
-/** A directory that is only read: every method that would change it throws. */
+/** A read-only {@link Disk}: every method that would modify it throws. */
 final class ReadOnlyDisk implements Disk {
 
     private final FileDisk disk;
 
     /**
-     * @param directory an existing one
+     * @param directory an existing directory
      */
     ReadOnlyDisk(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
@@ -32,7 +32,7 @@ final class ReadOnlyDisk implements Disk {
     @Override
     public DiskFile open(String name, boolean create) throws IOException {
         if (create) {
-            throw refused("make " + name);
+            throw refused("create " + name);
         }
         return new ReadOnlyFile(
                 FileChannel.open(disk.directory().resolve(name), StandardOpenOption.READ));
@@ -69,10 +69,10 @@ final class ReadOnlyDisk implements Disk {
     }
 
     private static IOException refused(String what) {
-        return new IOException("cannot " + what + ": it is only looked at");
+        return new IOException("cannot " + what + ": the storage is open read-only");
     }
 
-    /** A file of it. */
+    /** A file that is open for reading only. */
     private record ReadOnlyFile(FileChannel channel) implements DiskFile {
 
         @Override

@@ -5,21 +5,24 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** The places of the records of one group, in eight bytes for each. Not thread-safe. */
+/**
+ * Maps the LSNs of one group to locations in segments, using eight bytes for each record. Not
+ * thread-safe.
+ */
 final class RecordIndex {
 
     private static final int FIRST_CAPACITY = 64;
 
     private final List<Run> runs = new ArrayList<>();
 
-    /** The place of a record's header, and the size of its payload. */
+    /** The location of a record's header, and the size of its payload. */
     record Entry(Segment segment, long offset, int length) {}
 
     /** Consecutive records in one segment. */
     private static final class Run {
         private final Segment segment;
         private final long firstLsn;
-        private int[] places = new int[2 * FIRST_CAPACITY];
+        private int[] locations = new int[2 * FIRST_CAPACITY];
         private int count;
 
         Run(Segment segment, long firstLsn) {
@@ -33,27 +36,27 @@ final class RecordIndex {
 
         void add(long offset, int length) {
             Invariant.check(
-                    count == 0 || offset > places[2 * count - 2],
+                    count == 0 || offset > locations[2 * count - 2],
                     "record %d is at byte %d, in front of the one before it",
                     endLsn(),
                     offset);
-            if (2 * count == places.length) {
-                places = Arrays.copyOf(places, 2 * places.length);
+            if (2 * count == locations.length) {
+                locations = Arrays.copyOf(locations, 2 * locations.length);
             }
-            places[2 * count] = (int) offset;
-            places[2 * count + 1] = length;
+            locations[2 * count] = (int) offset;
+            locations[2 * count + 1] = length;
             count++;
         }
 
         Entry get(long lsn) {
             Invariant.check(
                     lsn >= firstLsn && lsn < endLsn(),
-                    "record %d is looked for among records %d to %d",
+                    "record %d is looked up among records %d to %d",
                     lsn,
                     firstLsn,
                     endLsn() - 1);
             int at = 2 * (int) (lsn - firstLsn);
-            return new Entry(segment, places[at], places[at + 1]);
+            return new Entry(segment, locations[at], locations[at + 1]);
         }
     }
 
@@ -76,7 +79,7 @@ final class RecordIndex {
     void add(long lsn, Segment segment, long offset, int length) {
         Invariant.check(
                 isEmpty() || lsn == last().endLsn(),
-                "record %d is added behind record %d",
+                "record %d is added after record %d",
                 lsn,
                 isEmpty() ? 0 : lastLsn());
         Invariant.check(
@@ -87,7 +90,7 @@ final class RecordIndex {
         last().add(offset, length);
     }
 
-    /** A record that was added and not dropped. */
+    /** The location of a record that was added and has not been dropped. */
     Entry get(long lsn) {
         int low = 0;
         int high = runs.size() - 1;
@@ -103,20 +106,20 @@ final class RecordIndex {
     }
 
     /**
-     * Forgets records below {@code lsn}, in whole runs.
+     * Drops each segment's entries if all of them are below {@code lsn}.
      *
-     * @return whether that let go of a segment
+     * @return whether any segment was dropped
      */
     boolean dropBelow(long lsn) {
-        int whole = 0;
-        while (whole < runs.size() && runs.get(whole).endLsn() <= lsn) {
-            whole++;
+        int dropped = 0;
+        while (dropped < runs.size() && runs.get(dropped).endLsn() <= lsn) {
+            dropped++;
         }
-        runs.subList(0, whole).clear();
-        return whole > 0;
+        runs.subList(0, dropped).clear();
+        return dropped > 0;
     }
 
-    /** The number of the oldest segment with a record, or the largest number if there is none. */
+    /** The number of the oldest segment with a record; {@link Long#MAX_VALUE} if there is none. */
     long oldestSegment() {
         return isEmpty() ? Long.MAX_VALUE : runs.get(0).segment.number();
     }

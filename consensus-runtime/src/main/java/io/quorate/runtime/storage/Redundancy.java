@@ -8,8 +8,8 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * The data that a storage keeps twice, so that it can be repaired. By default it keeps nothing; see
- * {@link RedundantFiles}.
+ * Hooks through which a storage maintains the redundant data that a repair needs. The default
+ * methods keep nothing; {@link RedundantFiles} is the real implementation.
  */
 interface Redundancy {
 
@@ -19,41 +19,46 @@ interface Redundancy {
         return false;
     }
 
-    /** The storage is about to be read. */
+    /** Called before the storage is read, to restore damaged metadata files from their copies. */
     default void prepare(StorageContext context) throws IOException {}
 
-    /** Throws if a batch is known to have been synced at or after this end of the log. */
+    /** Throws if a synced batch is known to exist at or after the apparent end of the log. */
     default void checkEnd(Segment last, long at) throws IOException {}
 
-    /** The log was read, and all its batches are durable. */
+    /** Called after recovery, when all batches of the log are durable. */
     default void recovered(Manifest manifest, List<Segment> segments) throws IOException {}
 
-    /** The log of a group is opened, perhaps by another engine than before. */
+    /** Called when a group's log is opened, possibly by another engine than before. */
     default void logOpens(Manifest manifest) throws IOException {}
 
-    /** The reach that the mark is to state. */
-    default SyncedMark.Reach reach(long segment, boolean isClosed) {
-        return isKept() ? new SyncedMark.Reach(segment, isClosed) : SyncedMark.Reach.UNKNOWN;
+    /**
+     * The upper bound of the log to store in the {@link SyncedMark}; unknown if no redundancy is
+     * kept.
+     */
+    default SyncedMark.UpperBound upperBound(long segment, boolean isClosed) {
+        return isKept()
+                ? new SyncedMark.UpperBound(segment, isClosed)
+                : SyncedMark.UpperBound.UNKNOWN;
     }
 
-    /** Replaces the manifest or a note, as {@link AtomicFile#write} does. */
+    /** Replaces the manifest or a metadata record, as {@link AtomicFile#write} does. */
     default void write(Disk disk, String name, ByteBuffer content) throws IOException {
         AtomicFile.write(disk, name, content);
     }
 
-    /** A record has joined the present batch. */
+    /** Called when a record is added to the current batch. */
     default void added(int group, long lsn, Bytes record) {}
 
-    /** The present batch is durable. */
+    /** Called when the current batch is durable. */
     default void synced(Segment segment, long number, long at, long end) throws IOException {}
 
-    /** The manifest no longer lists a segment. */
+    /** Called when the manifest no longer lists a segment. */
     default void released(long segment) throws IOException {}
 
-    /** Another snapshot is about to become current. */
+    /** Called before another snapshot becomes current. */
     default void snapshotChanges(int group) throws IOException {}
 
-    /** This snapshot is current and durable. */
+    /** Called when a snapshot is current and durable. */
     default void snapshotIs(int group, SnapshotInfo snapshot) {}
 
     default void close() throws IOException {}

@@ -18,45 +18,48 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * The outlines of a storage's records, and the copies of its small files.
+ * Maintains the data that a repair needs: the outlines of all records, and copies of the manifest,
+ * the metadata records and the snapshot headers.
  *
- * <p>Invariant: they are used only if the mark has a known reach, or is lost and the last batch has
- * an outline. A writer that does not keep them up to date clears the reach before it changes
- * anything else.
+ * <p>Invariant: this data is trusted only if the {@link SyncedMark} has a known upper bound, or if
+ * the marker is lost and the last batch has an outline. A writer that does not maintain the data
+ * clears the upper bound before it changes anything else.
  */
 final class RedundantFiles implements Redundancy {
 
-    /** Records of a log without an engine yet are their own outlines, up to this size. */
-    private static final int WHOLE_BYTES_MAX = 64;
+    /**
+     * In a log whose format is not known yet, a record up to this size serves as its own outline.
+     */
+    private static final int VERBATIM_BYTES_MAX = 64;
 
     private final Disk disk;
     private final LogFormats source;
-    private final Copies copies;
+    private final MetadataCopies copies;
     private final SnapshotHeaders headers;
     private final OutlineFiles outlines;
     private final OutlineFormat.Writer batch = new OutlineFormat.Writer();
 
-    /** By segment, the end of its last batch. */
+    /** The end offset of the last batch in each segment, by segment number. */
     private final NavigableMap<Long, Long> ends = new ConcurrentSkipListMap<>();
 
     private volatile SortedMap<Integer, LogFormat> formats = new TreeMap<>();
 
     /**
-     * @param repaired takes a sentence for each file that was restored from its copy
+     * @param repaired receives a message for each file that is restored from its copy
      */
     RedundantFiles(Disk disk, LogFormats source, Consumer<String> repaired) {
         this.disk = disk;
         this.source = source;
-        this.copies = new Copies(disk, repaired);
+        this.copies = new MetadataCopies(disk, repaired);
         this.headers = new SnapshotHeaders(disk);
         this.outlines = new OutlineFiles(disk);
     }
 
     static boolean isName(String name) {
-        return name.startsWith(Copies.PREFIX) || OutlineFiles.isName(name);
+        return name.startsWith(MetadataCopies.PREFIX) || OutlineFiles.isName(name);
     }
 
-    Copies copies() {
+    MetadataCopies copies() {
         return copies;
     }
 
@@ -93,7 +96,7 @@ final class RedundantFiles implements Redundancy {
         if (mark.isEmpty()) {
             return;
         }
-        if (mark.get().reach().isKnown()) {
+        if (mark.get().upperBound().isKnown()) {
             restoreFromCopies();
         } else {
             remove(RedundantFiles::isName);
@@ -119,7 +122,7 @@ final class RedundantFiles implements Redundancy {
 
     @Override
     public void checkEnd(Segment last, long at) throws IOException {
-        Place end = last.place(at);
+        LogLocation end = last.location(at);
         if (outlines.read(end.incarnation(), end.segment()).ceilingKey(at) != null
                 || !outlines.read(end.incarnation(), end.segment() + 1).isEmpty()) {
             throw last.corrupt(
@@ -138,13 +141,13 @@ final class RedundantFiles implements Redundancy {
     }
 
     /**
-     * Writes the outlines that the batches before {@code limit} lack.
+     * Writes the missing outlines of the batches before offset {@code limit}.
      *
-     * @return the end of the last batch
+     * @return the end offset of the last batch
      */
     long complete(Segment segment, long limit) throws IOException {
         Map<Long, OutlineFormat.Batch> known =
-                outlines.read(segment.place(0).incarnation(), segment.number());
+                outlines.read(segment.location(0).incarnation(), segment.number());
         OutlineFormat.Writer writer = new OutlineFormat.Writer();
         long at = WalFormat.FIRST_BATCH;
         while (at < limit) {
@@ -154,7 +157,7 @@ final class RedundantFiles implements Redundancy {
                 continue;
             }
             WalBatchReader.Found found = WalBatchReader.read(segment, at);
-            if (!found.isWhole()) {
+            if (!found.isComplete()) {
                 break;
             }
             for (WalBatchReader.Item item : found.items()) {
@@ -163,7 +166,7 @@ final class RedundantFiles implements Redundancy {
             }
             outlines.append(
                     segment.number(),
-                    writer.finish(segment.place(at), found.number(), found.end()));
+                    writer.finish(segment.location(at), found.number(), found.end()));
             at = found.end();
         }
         return at;
@@ -193,7 +196,7 @@ final class RedundantFiles implements Redundancy {
         if (format != null) {
             return format.outline(record);
         }
-        return record.size() <= WHOLE_BYTES_MAX ? record : Bytes.EMPTY;
+        return record.size() <= VERBATIM_BYTES_MAX ? record : Bytes.EMPTY;
     }
 
     @Override
@@ -208,7 +211,7 @@ final class RedundantFiles implements Redundancy {
 
     @Override
     public void synced(Segment segment, long number, long at, long end) throws IOException {
-        outlines.append(segment.number(), batch.finish(segment.place(at), number, end));
+        outlines.append(segment.number(), batch.finish(segment.location(at), number, end));
         ends.put(segment.number(), end);
     }
 

@@ -16,9 +16,9 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * A {@link WalStorage} of one group that keeps the data for its own repair. When it is opened, it
- * restores its small files from their copies, and accepts a snapshot whose state is damaged. For
- * other damage there is {@link DamagedStorage}.
+ * A {@link WalStorage} of one group that also keeps the redundant data for its own repair. When it
+ * is opened, it restores damaged metadata files from their copies, and tolerates a snapshot whose
+ * state is damaged. Other damage requires a repair through {@link DamagedStorage}.
  */
 public final class RepairableStorage implements Holdings {
 
@@ -37,7 +37,7 @@ public final class RepairableStorage implements Holdings {
     /**
      * Opens a storage as {@link WalStorageProvider#open} does.
      *
-     * @param repaired takes a sentence for each file that was restored from its copy
+     * @param repaired receives a message for each file that is restored from its copy
      */
     public static RepairableStorage open(
             StorageContext context, LogFormats formats, Consumer<String> repaired) {
@@ -54,7 +54,8 @@ public final class RepairableStorage implements Holdings {
     }
 
     /**
-     * The same without threads, as {@link WalStorage#open(Disk, StorageContext, Executor, UUID)}.
+     * Opens a storage without its own threads, like {@link WalStorage#open(Disk, StorageContext,
+     * Executor, UUID)}.
      */
     public static RepairableStorage open(
             Disk files,
@@ -79,15 +80,15 @@ public final class RepairableStorage implements Holdings {
 
     /** Makes the outlines of all records so far durable. */
     public void syncOutlines() throws IOException {
-        redundancy.headers().requireSound();
+        redundancy.headers().throwIfFailed();
         redundancy.outlines().sync();
     }
 
     /**
-     * Checks the small files, the next segment and the next part of a snapshot. A damaged snapshot
-     * shows in {@link SnapshotStore#isDamaged}. One call at a time.
+     * Checks the metadata files, the next segment, and the next part of each snapshot. A damaged
+     * snapshot is reported through {@link SnapshotStore#isDamaged}. Calls must not overlap.
      *
-     * @return the number of bytes that were checked
+     * @return the number of bytes checked
      * @throws ConsensusException with {@link ConsensusError.Corrupt} if the log is damaged
      */
     public long scrub() throws IOException {

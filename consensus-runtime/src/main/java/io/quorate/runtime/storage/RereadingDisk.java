@@ -11,14 +11,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The disk of a storage that can be repaired. A read that fails twice is damage, and throws {@link
- * UnreadableException}. No write or sync is repeated.
+ * A {@link Disk} that retries a failed read once. A second failure counts as damage, and throws
+ * {@link UnreadableException}. Writes and syncs are never retried.
  */
 record RereadingDisk(Disk disk) implements Disk {
 
     private static final Logger LOG = LoggerFactory.getLogger(RereadingDisk.class);
 
-    /** As {@link DiskFile#read}, but damage reads as the end of the file. */
+    /**
+     * Like {@link DiskFile#read}, but returns 0 instead of throwing if the bytes are unreadable.
+     */
     static int readUnlessDamaged(DiskFile file, long offset, ByteBuffer target) throws IOException {
         try {
             return file.read(offset, target);

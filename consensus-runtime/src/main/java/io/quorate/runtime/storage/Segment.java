@@ -11,8 +11,9 @@ import java.util.UUID;
 final class Segment implements AutoCloseable {
 
     /**
-     * Linux caches a file in units as large as the writes that filled it, and each later write and
-     * sync walks all blocks of its unit.
+     * The size of the writes that fill a segment with zeros. It is small because Linux caches a
+     * file in units as large as the writes that filled it, and each later write and sync walks all
+     * blocks of its unit.
      */
     private static final int ZEROS = 32 << 10;
 
@@ -25,7 +26,7 @@ final class Segment implements AutoCloseable {
     private DiskFile file;
 
     /** Whether the file has a valid header. */
-    private boolean isNamed = true;
+    private boolean hasValidHeader = true;
 
     private Segment(UUID incarnation, long number, long size, String path, DiskFile file) {
         this.incarnation = incarnation;
@@ -36,15 +37,15 @@ final class Segment implements AutoCloseable {
     }
 
     /**
-     * Makes a segment, durable with its name.
+     * Creates a segment, and makes its content and name durable.
      *
-     * <p>All its bytes are written once, so that appends change nothing but bytes of the file, and
-     * need no more room on the disk.
+     * <p>The entire file is filled with zeros, so that appends change no file metadata and need no
+     * more disk space.
      *
-     * @throws DiskFullException if there is no room; then nothing has changed
+     * @throws DiskFullException if the disk is full; then nothing has changed
      */
     static Segment create(Disk disk, UUID incarnation, long number, long size) throws IOException {
-        AtomicFile.make(
+        AtomicFile.create(
                 disk,
                 TEMPORARY,
                 file -> {
@@ -55,12 +56,12 @@ final class Segment implements AutoCloseable {
     }
 
     /**
-     * Creates a segment, durable with its name, from the file of a released one. The old bytes
-     * behind its header are no longer valid, since a checksum covers its place.
+     * Creates a segment durably by reusing the file of a released one. The old batches in the file
+     * become invalid, because their checksums cover the old segment number.
      *
-     * @param given the name of the file, whose size is that of the segment
-     * @throws DiskFullException if the disk needs room even to write over old bytes; the file is
-     *     then removed, which frees some room
+     * @param given the name of the file to reuse, which must have the new segment's size
+     * @throws DiskFullException if the file system needs free space even to overwrite bytes; the
+     *     file is then removed, which frees some space
      */
     static Segment recycle(Disk disk, String given, UUID incarnation, long number, long size)
             throws IOException {
@@ -79,7 +80,7 @@ final class Segment implements AutoCloseable {
             throws IOException {
         Invariant.check(
                 size % WalFormat.SECTOR == 0,
-                "segment %d has %d bytes, which are not whole sectors",
+                "segment %d has %d bytes, which are not full sectors",
                 number,
                 size);
         String name = WalFormat.segmentName(number);
@@ -89,12 +90,13 @@ final class Segment implements AutoCloseable {
     }
 
     /**
-     * Opens a segment, and changes nothing. Its header may be damaged: its content is also known
-     * from elsewhere, and each batch proves that it belongs here.
+     * Opens a segment without modifying it. A damaged header is tolerated: its fields are also
+     * known from elsewhere, and each batch's checksum proves that the batch belongs to this
+     * segment.
      *
-     * @throws ConsensusException with {@link ConsensusError.Corrupt} if it is another segment, or
-     *     has lost so much that its size is not known
-     * @throws IOException if it is absent or cannot be read
+     * @throws ConsensusException with {@link ConsensusError.Corrupt} if the file is another
+     *     segment, or is so damaged that its size is unknown
+     * @throws IOException if the file is absent or cannot be read
      */
     static Segment open(Disk disk, UUID incarnation, long number) throws IOException {
         String name = WalFormat.segmentName(number);
@@ -103,12 +105,12 @@ final class Segment implements AutoCloseable {
             ByteBuffer sector = WalFormat.allocate(WalFormat.SECTOR);
             RereadingDisk.readUnlessDamaged(file, 0, sector);
             long size = WalFormat.segmentSize(sector.clear(), incarnation, number);
-            boolean isNamed = size > 0;
-            if (!isNamed) {
+            boolean hasValidHeader = size > 0;
+            if (!hasValidHeader) {
                 size = sizeWithoutHeader(sector, file.size(), path(disk, name));
             }
             Segment segment = new Segment(incarnation, number, size, path(disk, name), file);
-            segment.isNamed = isNamed;
+            segment.hasValidHeader = hasValidHeader;
             return segment;
         } catch (IOException | RuntimeException e) {
             file.close();
@@ -142,11 +144,11 @@ final class Segment implements AutoCloseable {
         return WalFormat.segmentName(number);
     }
 
-    Place place(long offset) {
-        return new Place(incarnation, number, offset);
+    LogLocation location(long offset) {
+        return new LogLocation(incarnation, number, offset);
     }
 
-    /** Writes all that remains in {@code bytes}. Durable after {@link #sync}. */
+    /** Writes the remaining bytes of {@code bytes}. Durable after {@link #sync}. */
     void write(long offset, ByteBuffer bytes) throws IOException {
         checkRange(offset, offset + bytes.remaining());
         file.write(offset, bytes);
@@ -158,7 +160,10 @@ final class Segment implements AutoCloseable {
                 number);
     }
 
-    /** The header is never written again, and nothing behind the end would be read. */
+    /**
+     * Checks that a write neither overwrites the header nor passes the segment's end, where it
+     * would never be read.
+     */
     private void checkRange(long from, long to) {
         Invariant.check(
                 from >= WalFormat.FIRST_BATCH && to <= size,
@@ -169,16 +174,15 @@ final class Segment implements AutoCloseable {
                 size);
     }
 
-    /** Whether its header is valid. */
-    boolean isNamed() {
-        return isNamed;
+    boolean hasValidHeader() {
+        return hasValidHeader;
     }
 
-    /** Writes a damaged header again, durably. */
-    void renewHeader() throws IOException {
+    /** Rewrites a damaged header, durably. */
+    void rewriteHeader() throws IOException {
         file.write(0, WalFormat.segmentHeader(incarnation, number, size));
         file.sync();
-        isNamed = true;
+        hasValidHeader = true;
     }
 
     void sync() throws IOException {
@@ -186,10 +190,10 @@ final class Segment implements AutoCloseable {
     }
 
     /**
-     * Fills {@code target}, with zeros for the bytes that a cut file has lost.
+     * Fills {@code target}, with zeros for any bytes beyond the end of a truncated file.
      *
-     * @throws ConsensusException with {@link ConsensusError.Corrupt} for unreadable bytes, which
-     *     must not pass for the end of the log
+     * @throws ConsensusException with {@link ConsensusError.Corrupt} if the bytes are unreadable,
+     *     so that they are not mistaken for the end of the log
      */
     void read(long offset, ByteBuffer target) throws IOException {
         try {
@@ -205,18 +209,18 @@ final class Segment implements AutoCloseable {
     }
 
     /**
-     * Replaces the file by another: the same up to {@code end}, then zeros. Durable on return;
-     * after a crash there is one or the other. No other thread uses the segment yet.
+     * Atomically and durably replaces the file with a copy of its bytes up to {@code end}, followed
+     * by zeros. Only for recovery, before other threads use the segment.
      */
     void replace(Disk disk, long end) throws IOException {
         checkRange(end, end);
         try (DiskFile copy = disk.open(TEMPORARY, true)) {
             copy.setSize(0);
-            ByteBuffer piece = ByteBuffer.allocate((int) Math.min(ZEROS, end));
-            for (long at = 0; at < end; at += piece.limit()) {
-                piece.clear().limit((int) Math.min(piece.capacity(), end - at));
-                read(at, piece);
-                copy.write(at, piece);
+            ByteBuffer chunk = ByteBuffer.allocate((int) Math.min(ZEROS, end));
+            for (long at = 0; at < end; at += chunk.limit()) {
+                chunk.clear().limit((int) Math.min(chunk.capacity(), end - at));
+                read(at, chunk);
+                copy.write(at, chunk);
             }
             writeZeros(copy, end, size);
             copy.sync();
@@ -227,12 +231,12 @@ final class Segment implements AutoCloseable {
         file = disk.open(name(), false);
     }
 
-    /** Whether the file has lost its end. */
-    boolean isCut() throws IOException {
+    /** Whether the file is shorter than the segment's size. */
+    boolean isTruncated() throws IOException {
         return file.size() < size;
     }
 
-    /** Gives the file its size back. Durable after {@link #sync}. */
+    /** Extends a truncated file with zeros to the segment's size. Durable after {@link #sync}. */
     void restoreSize() throws IOException {
         long now = file.size();
         if (now < size) {
@@ -240,7 +244,7 @@ final class Segment implements AutoCloseable {
         }
     }
 
-    /** Durable after {@link #sync}. */
+    /** Overwrites a range with zeros. Durable after {@link #sync}. */
     void writeZeros(long from, long to) throws IOException {
         checkRange(from, to);
         writeZeros(file, from, to);

@@ -12,11 +12,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The files of the log, and the manifest that lists them. Makes segments ahead of their use, of
- * files that the log does not need any more if there are any: to write over old bytes costs the
- * disk less than to make a file longer. Other files that are not needed are removed.
+ * The segment files of the log, and the manifest that lists them. Segments are created ahead of
+ * their use, if possible by reusing the file of a released segment, because overwriting is cheaper
+ * than extending a file. Other released files are removed.
  *
- * <p>Invariant: every segment that was ever written to, and not removed, is in the durable
+ * <p>Invariant: every segment that was written to and not released is listed in the durable
  * manifest.
  */
 final class SegmentFiles implements AutoCloseable {
@@ -31,7 +31,7 @@ final class SegmentFiles implements AutoCloseable {
     private final TreeMap<Long, Segment> inUse = new TreeMap<>();
     private final ArrayDeque<Segment> spares = new ArrayDeque<>();
 
-    /** The names of files that are not needed any more, and become the next segments. */
+    /** The names of released segment files that wait to be reused. */
     private final ArrayDeque<String> retired = new ArrayDeque<>();
 
     private boolean closed;
@@ -44,9 +44,9 @@ final class SegmentFiles implements AutoCloseable {
     }
 
     /**
-     * Adds an existing segment. Call this in the order of their numbers.
+     * Adds a segment that recovery has found. Call it in the order of segment numbers.
      *
-     * @param used whether the log reaches into it
+     * @param used whether the log extends into the segment; otherwise it is a spare
      */
     synchronized void adopt(Segment segment, boolean used) {
         Invariant.check(
@@ -78,7 +78,7 @@ final class SegmentFiles implements AutoCloseable {
         manifest = newManifest;
     }
 
-    /** Lets the log belong to another engine. */
+    /** Changes the engine name in the manifest. */
     synchronized void rename(String engine) throws IOException {
         if (closed) {
             throw new IOException("the log is closed");
@@ -88,7 +88,7 @@ final class SegmentFiles implements AutoCloseable {
         }
     }
 
-    /** The next segment to write to, made now if it is not there yet; null if there is no room. */
+    /** The next segment to write to, created now if there is no spare; null if the disk is full. */
     synchronized @Nullable Segment next() throws IOException {
         if (closed) {
             throw new IOException("the log is closed");
@@ -111,63 +111,64 @@ final class SegmentFiles implements AutoCloseable {
         return next;
     }
 
-    /** Makes the next segment ahead of its use, if the disk has room for it. */
+    /** Creates a spare segment, unless one exists or the disk is full. */
     synchronized void prepare() throws IOException {
         if (closed || !spares.isEmpty()) {
             return;
         }
-        // Leaves the remaining room to other files: no segment is begun that will not fit.
+        // Do not start a segment that will not fit: other files need the remaining space.
         if (retired.isEmpty() && disk.freeBytes() < segmentBytes) {
             return;
         }
         try {
-            make();
+            create();
         } catch (DiskFullException e) {
-            LOG.debug("there is no room for the next segment of the log", e);
+            LOG.debug("the disk is too full for the next segment of the log", e);
         }
     }
 
-    private void make() throws IOException {
+    private void create() throws IOException {
         long number = manifest.lastSegment() + 1;
         UUID incarnation = manifest.identity().incarnation();
         String given = retired.poll();
-        Segment made =
+        Segment created =
                 given == null
                         ? Segment.create(disk, incarnation, number, segmentBytes)
                         : Segment.recycle(disk, given, incarnation, number, segmentBytes);
         try {
             write(manifest.withSegment(number));
         } catch (DiskFullException e) {
-            made.close();
-            disk.remove(made.name());
+            created.close();
+            disk.remove(created.name());
             throw e;
         } catch (IOException | RuntimeException | Error e) {
-            made.close();
+            created.close();
             throw e;
         }
-        // Not earlier: the next start removes a segment that is not listed, with its records.
-        spares.add(made);
+        // Only after the manifest lists it: the next start removes unlisted segments.
+        spares.add(created);
     }
 
-    /** A file is removed or becomes another segment: its records are lost. */
-    private void checkGivenUp(String name) {
+    /** Checks that the manifest no longer lists a file that is about to be removed or reused. */
+    private void checkReleased(String name) {
         String first = WalFormat.segmentName(manifest.firstSegment());
         if (name.compareTo(first) >= 0) {
-            throw Invariant.violation(name + " is given up, and the log begins with " + first);
+            throw Invariant.violation(name + " is released, but the log begins with " + first);
         }
     }
 
-    /** Whether the next segment is yet to be made. */
+    /** Whether a spare segment needs to be created. */
     synchronized boolean wantsSpare() {
         return !closed && spares.isEmpty();
     }
 
     /**
-     * Releases all segments before {@code needed}, but never the active one.
+     * Releases all segments before {@code needed}, except the active one.
      *
-     * @param released for each group, the LSN from which on all records are needed; no record at or
-     *     above it is in those segments
-     * @throws DiskFullException if there is no room to note this; then nothing has changed
+     * @param released for each group, the lowest LSN that is still needed; the released segments
+     *     hold no record at or above it
+     * @throws DiskFullException if the disk is too full for the new manifest; then nothing has
+     *     changed
      */
     synchronized void removeBefore(long needed, SortedMap<Integer, Long> released)
             throws IOException {
@@ -184,7 +185,7 @@ final class SegmentFiles implements AutoCloseable {
             Segment segment = dead.next();
             dead.remove();
             segment.close();
-            checkGivenUp(segment.name());
+            checkReleased(segment.name());
             redundancy.released(segment.number());
             if (retired.size() < RETIRED_MAX && segment.size() == segmentBytes) {
                 retired.add(segment.name());
@@ -194,7 +195,7 @@ final class SegmentFiles implements AutoCloseable {
         }
     }
 
-    /** Gives back the space of the files that wait to be reused. */
+    /** Deletes the files that wait to be reused, to free their disk space. */
     synchronized void removeRetired() throws IOException {
         while (!closed && !retired.isEmpty()) {
             disk.remove(retired.remove());

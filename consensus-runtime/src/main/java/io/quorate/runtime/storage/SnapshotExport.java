@@ -11,8 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A checkpoint as a stream in a temporary file, since a peer needs size and checksum before the
- * first byte. A thread of its own writes the file, and removes it once no peer reads it.
+ * Exports a checkpoint as a stream into a temporary file, because a peer needs the size and
+ * checksum before the first byte. A dedicated thread writes the file, and removes it once peers
+ * stop using it.
  */
 final class SnapshotExport {
 
@@ -21,7 +22,7 @@ final class SnapshotExport {
     /** How long the file is kept without use. A failed export is retried after the same time. */
     private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(20);
 
-    private static final int PIECE_BYTES = 64 << 10;
+    private static final int CHUNK_BYTES = 64 << 10;
 
     private final FileSnapshotStore store;
     private final Disk disk;
@@ -31,10 +32,10 @@ final class SnapshotExport {
 
     private volatile @Nullable PublishedSnapshot stream;
 
-    /** When it was finished, or last read. */
+    /** When the export was finished or last read. */
     private volatile long readNanos;
 
-    /** The same, or when it was last offered. */
+    /** When the export was finished, last read or last offered. */
     private volatile long usedNanos;
 
     private volatile boolean failed;
@@ -48,7 +49,7 @@ final class SnapshotExport {
         this.name = name;
     }
 
-    /** Starts to export into a file of this name. */
+    /** Starts exporting into the file {@code name}. */
     static SnapshotExport start(
             FileSnapshotStore store, Disk disk, PublishedSnapshot checkpoint, String name) {
         SnapshotExport export = new SnapshotExport(store, disk, checkpoint, name);
@@ -75,18 +76,18 @@ final class SnapshotExport {
 
     private PublishedSnapshot write() throws IOException {
         SnapshotInfo info = checkpoint.info();
-        store.requireRoom(checkpoint.copiedBytes());
+        store.requireSpace(checkpoint.copiedBytes());
         DiskFile file = disk.open(name, true);
         try (InputStream in = store.open(info)) {
             SnapshotOutput out =
                     SnapshotOutput.synced(
                             store, file, SnapshotFormat.stateOffset(info.header().size()));
-            byte[] piece = new byte[PIECE_BYTES];
-            for (int read = in.read(piece); read >= 0; read = in.read(piece)) {
+            byte[] chunk = new byte[CHUNK_BYTES];
+            for (int read = in.read(chunk); read >= 0; read = in.read(chunk)) {
                 if (cancelled) {
                     throw new IOException("the export was cancelled");
                 }
-                out.write(piece, 0, read);
+                out.write(chunk, 0, read);
             }
             out.flush();
             return new PublishedSnapshot(
@@ -127,25 +128,31 @@ final class SnapshotExport {
         }
     }
 
-    /** The stream, once it is written. */
+    /** The exported snapshot; empty until the file is complete. */
     Optional<PublishedSnapshot> stream() {
         return Optional.ofNullable(stream);
     }
 
-    /** The same for a peer that may begin to read it. */
+    /**
+     * Like {@link #stream}, and also postpones the file's removal, because a peer may start reading
+     * it.
+     */
     Optional<SnapshotInfo> offer() {
         Optional<SnapshotInfo> offer = stream().map(PublishedSnapshot::info);
         offer.ifPresent(info -> usedNanos = System.nanoTime());
         return offer;
     }
 
-    /** A peer reads the stream. */
+    /** Records that a peer is reading the export. */
     void touch() {
         readNanos = System.nanoTime();
         usedNanos = readNanos;
     }
 
-    /** Offers do not count: a peer that never accepts one would prevent all snapshots. */
+    /**
+     * Whether the export is being written or was read recently. Offers are ignored here: otherwise
+     * a peer that never accepts one would block all new snapshots.
+     */
     boolean isActive() {
         return !failed
                 && !isOver()
@@ -161,7 +168,7 @@ final class SnapshotExport {
         LockSupport.unpark(thread);
     }
 
-    /** Cancels it, and waits until it uses no file. */
+    /** Cancels the export, and waits until its thread has exited. */
     void close() {
         cancel();
         try {

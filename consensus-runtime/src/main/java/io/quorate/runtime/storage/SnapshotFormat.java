@@ -10,9 +10,9 @@ import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 
 /**
- * The bytes of a snapshot on disk, little endian: a header in whole sectors, a sector for the
- * progress of a reception, the state. In version 1 the state is a stream, in version 2 a {@link
- * CheckpointIndex}.
+ * The format of a snapshot file, little-endian: a header padded to full sectors, one sector for the
+ * progress of an incoming transfer, and the state. In version 1 the state is a stream, in version 2
+ * a {@link CheckpointIndex}.
  *
  * <pre>
  * header                               progress
@@ -35,15 +35,15 @@ final class SnapshotFormat {
     private static final int VERSION_AT = 8;
     private static final int FIXED = 40;
     private static final int HEADER_MAX = 16 << 20;
-    private static final int PIECE = 1 << 20;
+    private static final int CHUNK_BYTES = 1 << 20;
     private static final Pattern NAME = Pattern.compile("snapshot-(\\d{1,10})-([0-9a-f]{16})");
 
     private SnapshotFormat() {}
 
-    /** The bytes of a reception that are durable. */
+    /** The size and checksum of the durable prefix of an incoming snapshot. */
     record Progress(long bytes, int crc32c) {}
 
-    /** The name of a snapshot's file. The highest number of a group is the current one. */
+    /** The name of a snapshot file. Within a group, the file with the highest number is current. */
     record FileName(int group, long number) {
 
         static Optional<FileName> parse(String name) {
@@ -75,7 +75,7 @@ final class SnapshotFormat {
         return (int) WalFormat.toSector(FIXED + length + Integer.BYTES);
     }
 
-    /** The offset of the state, behind a header of the engine of this length. */
+    /** The offset of the state in a file whose engine header has this length. */
     static long stateOffset(int headerLength) {
         long end = headerSize(headerLength);
         return end + WalFormat.SECTOR;
@@ -103,7 +103,9 @@ final class SnapshotFormat {
         return out.clear();
     }
 
-    /** The header of a snapshot of a group; nothing if it is damaged. */
+    /**
+     * Reads the header of a group's snapshot; empty if it is damaged or belongs to another group.
+     */
     static Optional<SnapshotInfo> readHeader(DiskFile file, int group) throws IOException {
         ByteBuffer fixed = WalFormat.allocate(FIXED);
         if (RereadingDisk.readUnlessDamaged(file, 0, fixed) < FIXED) {
@@ -128,7 +130,7 @@ final class SnapshotFormat {
                 new SnapshotInfo(all.getLong(16), header, all.getLong(24), all.getInt(32)));
     }
 
-    /** The index in a snapshot whose header and state are intact; empty if it is a stream. */
+    /** Reads the checkpoint index of an intact snapshot; empty if the snapshot is a stream. */
     static Optional<CheckpointIndex> readIndex(DiskFile file, SnapshotInfo info)
             throws IOException {
         ByteBuffer fixed = WalFormat.allocate(FIXED);
@@ -165,24 +167,30 @@ final class SnapshotFormat {
         return headerSize(headerLength);
     }
 
-    /** Whether a file ends with {@code size} bytes of this checksum, from an offset on. */
+    /**
+     * Whether the file has exactly {@code size} bytes after {@code offset}, with the given
+     * checksum.
+     */
     static boolean isIntact(DiskFile file, long offset, long size, int crc32c) throws IOException {
         return file.size() == offset + size
                 && (int) checksum(file, offset, size).getValue() == crc32c;
     }
 
-    /** The checksum of {@code size} bytes of a file, or of fewer if it is shorter. */
+    /**
+     * The checksum of {@code size} bytes from {@code offset} on, or of fewer if the file ends
+     * earlier.
+     */
     static CRC32C checksum(DiskFile file, long offset, long size) throws IOException {
         CRC32C crc = new CRC32C();
-        ByteBuffer piece = ByteBuffer.allocate((int) Math.min(PIECE, Math.max(size, 1)));
+        ByteBuffer chunk = ByteBuffer.allocate((int) Math.min(CHUNK_BYTES, Math.max(size, 1)));
         long at = 0;
         while (at < size) {
-            piece.clear().limit((int) Math.min(piece.capacity(), size - at));
-            int read = RereadingDisk.readUnlessDamaged(file, offset + at, piece);
+            chunk.clear().limit((int) Math.min(chunk.capacity(), size - at));
+            int read = RereadingDisk.readUnlessDamaged(file, offset + at, chunk);
             if (read == 0) {
                 break;
             }
-            crc.update(piece.flip());
+            crc.update(chunk.flip());
             at += read;
         }
         return crc;

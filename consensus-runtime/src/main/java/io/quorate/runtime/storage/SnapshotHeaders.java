@@ -10,15 +10,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies of the headers of the current snapshots. They tell which snapshot was lost.
+ * Keeps a copy of each current snapshot's header, so that a repair knows which snapshot was lost.
  *
- * <p>Invariant: a copy is removed before another snapshot becomes current, so it is right or
- * absent.
+ * <p>Invariant: a copy is removed before another snapshot becomes current, so it is never outdated.
  */
 final class SnapshotHeaders {
 
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotHeaders.class);
-    private static final String PREFIX = Copies.PREFIX + "header-";
+    private static final String PREFIX = MetadataCopies.PREFIX + "header-";
 
     private final Disk disk;
     private volatile @Nullable IOException failure;
@@ -32,7 +31,10 @@ final class SnapshotHeaders {
         disk.sync();
     }
 
-    /** Writes the copy, unless it is intact. The snapshot counts without it, too. */
+    /**
+     * Writes the copy, unless it is already intact. Never throws, because the snapshot is valid
+     * without its copy.
+     */
     void keep(int group, SnapshotInfo snapshot) {
         try {
             if (failure == null && !read(PREFIX + group, group).equals(Optional.of(snapshot))) {
@@ -45,15 +47,18 @@ final class SnapshotHeaders {
         }
     }
 
-    /** Throws if a copy has failed in a write or a sync, which is never tried again. */
-    void requireSound() throws IOException {
+    /** Throws if writing or syncing a copy has failed. Such a failure is never retried. */
+    void throwIfFailed() throws IOException {
         IOException known = failure;
         if (known != null) {
             throw known;
         }
     }
 
-    /** Puts a snapshot without its state in the place of each one that has lost its header. */
+    /**
+     * Replaces each snapshot that is missing or has a damaged header with a header-only file, which
+     * then counts as a damaged snapshot.
+     */
     void restore() throws IOException {
         for (String name : disk.list()) {
             if (name.matches(PREFIX + "[0-9]{1,10}")) {

@@ -6,26 +6,29 @@ import java.io.InputStream;
 import java.util.Objects;
 import java.util.zip.CRC32C;
 
-/** The state in a snapshot. Its end is only reached if the checksum is right. */
+/**
+ * Reads the state in a snapshot file. If the checksum is wrong, reading throws instead of reporting
+ * the end of the stream.
+ */
 final class SnapshotInputStream extends InputStream {
 
-    private static final int PIECE = 64 << 10;
+    private static final int CHUNK_BYTES = 64 << 10;
 
     private final PublishedSnapshot snapshot;
     private final CRC32C crc = new CRC32C();
-    private Bytes piece = Bytes.EMPTY;
+    private Bytes chunk = Bytes.EMPTY;
     private int taken;
     private long read;
     private boolean closed;
 
-    /** A stream over a snapshot that was acquired for it. */
+    /** Creates a stream that releases the already acquired {@code snapshot} when it is closed. */
     SnapshotInputStream(PublishedSnapshot snapshot) {
         this.snapshot = snapshot;
     }
 
     @Override
     public int read() throws IOException {
-        return fill() ? piece.get(taken++) & 0xFF : -1;
+        return fill() ? chunk.get(taken++) & 0xFF : -1;
     }
 
     @Override
@@ -37,8 +40,8 @@ final class SnapshotInputStream extends InputStream {
         if (!fill()) {
             return -1;
         }
-        int count = Math.min(length, piece.size() - taken);
-        piece.slice(taken, taken + count).copyTo(target, offset);
+        int count = Math.min(length, chunk.size() - taken);
+        chunk.slice(taken, taken + count).copyTo(target, offset);
         taken += count;
         return count;
     }
@@ -47,20 +50,20 @@ final class SnapshotInputStream extends InputStream {
         if (closed) {
             throw new IOException("the stream is closed");
         }
-        if (taken < piece.size()) {
+        if (taken < chunk.size()) {
             return true;
         }
-        piece = snapshot.read(read, PIECE);
+        chunk = snapshot.read(read, CHUNK_BYTES);
         taken = 0;
-        read += piece.size();
-        piece.update(crc);
-        if (piece.isEmpty() && (int) crc.getValue() != snapshot.info().crc32c()) {
+        read += chunk.size();
+        chunk.update(crc);
+        if (chunk.isEmpty() && (int) crc.getValue() != snapshot.info().crc32c()) {
             throw new IOException(
                     "the snapshot at "
                             + snapshot.info().position()
                             + " is damaged: its checksum is wrong");
         }
-        return !piece.isEmpty();
+        return !chunk.isEmpty();
     }
 
     @Override

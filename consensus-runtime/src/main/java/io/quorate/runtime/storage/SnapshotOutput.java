@@ -13,7 +13,9 @@ final class SnapshotOutput extends OutputStream {
     private static final int BUFFER_MIN = 1 << 12;
     private static final int BUFFER_MAX = 1 << 16;
 
-    /** A sync of more bytes than these would delay the syncs of the log. */
+    /**
+     * The file is synced after this many bytes, because a larger sync would delay the log's syncs.
+     */
     private static final long UNSYNCED_BYTES_MAX = 8 << 20;
 
     private final FileSnapshotStore store;
@@ -26,10 +28,10 @@ final class SnapshotOutput extends OutputStream {
     private boolean ended;
 
     /**
-     * Continues after {@code size} bytes of state.
+     * Creates a stream that appends after {@code size} bytes of state.
      *
-     * @param store checks whether there is room for more
-     * @param crc the checksum of these
+     * @param store checks the free space before each write
+     * @param crc the checksum of the existing bytes
      */
     SnapshotOutput(
             FileSnapshotStore store, DiskFile file, long stateOffset, long size, CRC32C crc) {
@@ -41,7 +43,8 @@ final class SnapshotOutput extends OutputStream {
     }
 
     /**
-     * Begins at {@code stateOffset}, and syncs the file as it grows. The last sync is the caller's.
+     * Creates a stream that starts at {@code stateOffset}, and syncs the file periodically. The
+     * caller performs the final sync.
      */
     static SnapshotOutput synced(FileSnapshotStore store, DiskFile file, long stateOffset) {
         SnapshotOutput out = new SnapshotOutput(store, file, stateOffset, 0, new CRC32C());
@@ -49,7 +52,7 @@ final class SnapshotOutput extends OutputStream {
         return out;
     }
 
-    /** The number of bytes taken, flushed or not. */
+    /** The number of bytes written to this stream, including buffered ones. */
     long size() {
         return written + buffer.position();
     }
@@ -70,7 +73,7 @@ final class SnapshotOutput extends OutputStream {
         int from = offset;
         int end = offset + length;
         if (length > buffer.remaining()) {
-            makeRoom(length);
+            growBuffer(length);
         }
         while (from < end) {
             if (!buffer.hasRemaining()) {
@@ -82,8 +85,11 @@ final class SnapshotOutput extends OutputStream {
         }
     }
 
-    /** Small states need little; larger ones go to the file in large pieces. */
-    private void makeRoom(int length) {
+    /**
+     * Grows the buffer on demand, so that small states use little memory and large ones get large
+     * writes.
+     */
+    private void growBuffer(int length) {
         long wanted = Math.max(2L * buffer.capacity(), (long) buffer.position() + length);
         if (buffer.capacity() < BUFFER_MAX) {
             ByteBuffer larger = ByteBuffer.allocate((int) Math.min(wanted, BUFFER_MAX));
@@ -91,11 +97,11 @@ final class SnapshotOutput extends OutputStream {
         }
     }
 
-    /** Writes everything to the file. After a failure no more bytes are taken. */
+    /** Writes the buffer to the file. After a failure, every later flush fails, too. */
     @Override
     public void flush() throws IOException {
         if (ended) {
-            throw new IOException("the snapshot was published, given up or could not be written");
+            throw new IOException("the snapshot was published, aborted or could not be written");
         }
         if (buffer.position() == 0) {
             return;
@@ -104,7 +110,7 @@ final class SnapshotOutput extends OutputStream {
         buffer.flip();
         crc.update(buffer.duplicate());
         int length = buffer.remaining();
-        store.requireRoom(length);
+        store.requireSpace(length);
         file.write(stateOffset + written, buffer);
         Invariant.check(
                 !buffer.hasRemaining(),
@@ -119,7 +125,7 @@ final class SnapshotOutput extends OutputStream {
         ended = false;
     }
 
-    /** Takes no more bytes. */
+    /** Makes every later flush fail. */
     void end() {
         ended = true;
     }
@@ -128,7 +134,7 @@ final class SnapshotOutput extends OutputStream {
         return ended;
     }
 
-    /** Flushes. The snapshot is the draft's to close. */
+    /** Flushes the stream. The file stays open, because the draft owns it. */
     @Override
     public void close() throws IOException {
         if (!ended) {

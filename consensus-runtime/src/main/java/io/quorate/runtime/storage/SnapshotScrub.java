@@ -13,17 +13,19 @@ import java.util.function.Supplier;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the current snapshots of a storage in use, a part in each step, and marks damaged ones. */
+/**
+ * Checks the current snapshots of a running storage, one part in each step, and marks damaged ones.
+ */
 final class SnapshotScrub {
 
     private static final int STEP_BYTES = 32 << 20;
-    private static final int PIECE_BYTES = 64 << 10;
+    private static final int CHUNK_BYTES = 64 << 10;
 
     private final Disk disk;
     private final Supplier<List<FileSnapshotStore>> stores;
     private final Map<Integer, Progress> progress = new HashMap<>();
 
-    /** Checksummed bytes of a file. */
+    /** A checksummed byte range of a file. */
     private record Extent(String name, long start, long size, int crc32c) {}
 
     /** The part of an extent that was read so far. */
@@ -41,15 +43,21 @@ final class SnapshotScrub {
         }
     }
 
-    /** Where the scrub is in one group. It outlasts a checkpoint, as most of its files do. */
+    /**
+     * The scrub's progress in one group. It carries over to the next checkpoint, which shares most
+     * of its files with the previous one.
+     */
     private static final class Progress {
         private @Nullable Pass state;
         private @Nullable Pass copy;
 
-        /** The copies above this number are left of the present round. */
+        /** The number of the last copy that was checked in the current round. */
         private long checked;
 
-        /** The newest copy when the round began. New ones could prolong it for ever. */
+        /**
+         * The number of the newest copy at the start of the round. Later copies wait for the next
+         * round, so that each round ends.
+         */
         private long end;
     }
 
@@ -58,7 +66,7 @@ final class SnapshotScrub {
         this.stores = stores;
     }
 
-    /** Returns the number of bytes that it has read. */
+    /** Checks the next part of each snapshot, and returns the number of bytes read. */
     long step() {
         long bytes = 0;
         for (FileSnapshotStore store : stores.get()) {
@@ -129,11 +137,11 @@ final class SnapshotScrub {
                     name.equals(snapshot.name())
                             && !SnapshotFormat.readHeader(file, store.group())
                                     .equals(Optional.of(snapshot.info()));
-            if (lostHeader || !readsOn(file, pass)) {
+            if (lostHeader || !readNextPart(file, pass)) {
                 store.foundDamaged(snapshot);
             }
         } catch (FileSystemException notOpened) {
-            // A lack of rights or of file descriptors is no damage.
+            // Missing permissions or file descriptors are not damage.
             if (notOpened instanceof NoSuchFileException) {
                 store.foundDamaged(snapshot);
             }
@@ -144,16 +152,16 @@ final class SnapshotScrub {
     }
 
     /** Reads the next part, and returns false if the extent turns out to be damaged. */
-    private static boolean readsOn(DiskFile file, Pass pass) throws IOException {
+    private static boolean readNextPart(DiskFile file, Pass pass) throws IOException {
         Extent extent = pass.extent;
         long end = Math.min(extent.size(), pass.offset + STEP_BYTES);
-        ByteBuffer piece = ByteBuffer.allocate((int) Math.min(PIECE_BYTES, extent.size()));
+        ByteBuffer chunk = ByteBuffer.allocate((int) Math.min(CHUNK_BYTES, extent.size()));
         while (pass.offset < end) {
-            int size = (int) Math.min(piece.capacity(), end - pass.offset);
-            if (file.read(extent.start() + pass.offset, piece.clear().limit(size)) < size) {
+            int size = (int) Math.min(chunk.capacity(), end - pass.offset);
+            if (file.read(extent.start() + pass.offset, chunk.clear().limit(size)) < size) {
                 return false;
             }
-            pass.crc.update(piece.flip());
+            pass.crc.update(chunk.flip());
             pass.offset += size;
         }
         return !pass.isDone() || (int) pass.crc.getValue() == extent.crc32c();

@@ -9,13 +9,14 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Says how far the log is synced, in a file beside it. It is written after each sync of the log,
- * before any listener is informed. {@link #settle} makes it durable at certain points only.
+ * The sync marker: a file beside the log that records how far the log is synced. Recovery uses it
+ * to distinguish damage from a torn write. It is written after each sync of the log, before
+ * listeners are notified, but is itself synced only occasionally, by {@link #sync}.
  *
- * <p>Invariant: of the two copies, one is durable, and only the other one is written. So a mark
- * that was settled is never lost.
+ * <p>Invariant: the file has two copies of the marker. One is durable, and only the other is
+ * overwritten. So a marker that was synced is never lost.
  *
- * <p>Invariant: the log is always synced at least as far as each copy says.
+ * <p>Invariant: the log is always synced at least as far as either copy states.
  */
 final class SyncedMark implements AutoCloseable {
 
@@ -27,25 +28,28 @@ final class SyncedMark implements AutoCloseable {
     private final DiskFile file;
     private final ByteBuffer sector = WalFormat.allocate(WalFormat.SECTOR);
     private Mark mark;
-    private Reach reach;
+    private UpperBound upperBound;
 
-    /** The copy to write: the other one is durable. */
+    /** The index of the copy to overwrite; the other copy is durable. */
     private int copy;
 
-    /** Counts the writes: of two copies, the one with the higher count is newer. */
+    /** The number of writes so far. Of the two copies, the one with the higher count is newer. */
     private long writes;
 
-    /** Whether the copy was written and not made durable since. */
+    /** Whether a copy was written since the last sync. */
     private boolean isWritten;
 
-    /** All batches up to {@code batch}, which ends at {@code end} of {@code segment}. */
+    /**
+     * States that all batches up to number {@code batch} are synced. That batch ends at offset
+     * {@code end} of {@code segment}.
+     */
     record Mark(long segment, long end, long batch) {
 
         static final Mark NONE = new Mark(0, 0, 0);
 
         /**
-         * Whether, according to this mark, the bytes from {@code offset} of segment {@code of} are
-         * synced.
+         * Whether the byte at {@code offset} of segment {@code of} is synced, according to this
+         * marker.
          */
         boolean covers(long of, long offset) {
             return segment > of || (segment == of && end > offset);
@@ -53,15 +57,16 @@ final class SyncedMark implements AutoCloseable {
     }
 
     /**
-     * The bound of the log from above, which a repair needs. Only a storage with {@link Redundancy}
-     * writes it.
+     * An upper bound for the end of the log, which a repair needs. Only a storage with {@link
+     * Redundancy} writes it.
      *
-     * @param segment no later segment was written to; 0 if the last writer kept no redundancy
-     * @param isClosed whether nothing was written after the mark
+     * @param segment the highest segment that may have been written to; 0 if the last writer kept
+     *     no redundancy
+     * @param isClosed whether the log was shut down cleanly, so that nothing follows the marker
      */
-    record Reach(long segment, boolean isClosed) {
+    record UpperBound(long segment, boolean isClosed) {
 
-        static final Reach UNKNOWN = new Reach(0, false);
+        static final UpperBound UNKNOWN = new UpperBound(0, false);
 
         boolean isKnown() {
             return segment > 0;
@@ -69,12 +74,12 @@ final class SyncedMark implements AutoCloseable {
     }
 
     /** The content of the file. */
-    record Stored(Mark mark, Reach reach) {}
+    record Stored(Mark mark, UpperBound upperBound) {}
 
-    /** A copy as it was read; its mark has batch -1 if it is damaged. */
-    private record Copy(Mark mark, long writes, Reach reach) {
+    /** One of the two copies as read from the file. A damaged copy has batch number -1. */
+    private record Copy(Mark mark, long writes, UpperBound upperBound) {
 
-        static final Copy DAMAGED = new Copy(new Mark(0, 0, -1), -1, Reach.UNKNOWN);
+        static final Copy DAMAGED = new Copy(new Mark(0, 0, -1), -1, UpperBound.UNKNOWN);
 
         boolean isDamaged() {
             return mark.batch < 0;
@@ -86,18 +91,22 @@ final class SyncedMark implements AutoCloseable {
         this.file = file;
         this.mark = newest.mark;
         this.writes = newest.writes;
-        this.reach = newest.reach;
+        this.upperBound = newest.upperBound;
         this.copy = copy;
     }
 
-    /** Creates the file of a new log. The content is durable on return, the name is not. */
+    /**
+     * Creates the marker file of a new log. On return its content is durable, but its directory
+     * entry is not.
+     */
     static SyncedMark create(Disk disk, UUID incarnation) throws IOException {
         DiskFile file = disk.open(NAME, true);
         try {
             SyncedMark created =
-                    new SyncedMark(incarnation, file, new Copy(Mark.NONE, 0, Reach.UNKNOWN), 0);
+                    new SyncedMark(
+                            incarnation, file, new Copy(Mark.NONE, 0, UpperBound.UNKNOWN), 0);
             created.renew();
-            created.settleBoth();
+            created.syncBothCopies();
             return created;
         } catch (IOException | RuntimeException e) {
             file.close();
@@ -106,7 +115,7 @@ final class SyncedMark implements AutoCloseable {
     }
 
     /**
-     * Reads the file, and changes nothing.
+     * Opens the file without modifying it.
      *
      * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Corrupt} if both copies
      *     are damaged
@@ -127,7 +136,7 @@ final class SyncedMark implements AutoCloseable {
                                 "neither of its two copies is valid, and one always was")
                         .asException();
             }
-            // The newer copy may not be durable, though it can be read. A damaged one is not.
+            // Overwrite a damaged copy first, else the newer one: it may be only in the page cache.
             return new SyncedMark(incarnation, file, newest, other.isDamaged() ? 1 - newer : newer);
         } catch (IOException | RuntimeException e) {
             file.close();
@@ -141,23 +150,25 @@ final class SyncedMark implements AutoCloseable {
             return Optional.empty();
         }
         try (SyncedMark opened = open(disk, incarnation)) {
-            return Optional.of(new Stored(opened.mark, opened.reach));
+            return Optional.of(new Stored(opened.mark, opened.upperBound));
         } catch (ConsensusException damaged) {
             return Optional.empty();
         }
     }
 
-    /** Replaces the file by that of a log that was closed at {@code end}. Durable on return. */
+    /**
+     * Durably replaces the file with a marker for a log that was shut down cleanly at {@code end}.
+     */
     static void replace(Disk disk, UUID incarnation, Mark end) throws IOException {
         String temporary = NAME + AtomicFile.TEMPORARY_SUFFIX;
-        Copy closed = new Copy(end, 0, new Reach(end.segment, true));
-        AtomicFile.make(
+        Copy closed = new Copy(end, 0, new UpperBound(end.segment, true));
+        AtomicFile.create(
                 disk,
                 temporary,
                 file -> {
                     SyncedMark created = new SyncedMark(incarnation, file, closed, 0);
                     created.renew();
-                    created.settleBoth();
+                    created.syncBothCopies();
                 });
         disk.rename(temporary, NAME);
         disk.sync();
@@ -177,7 +188,7 @@ final class SyncedMark implements AutoCloseable {
                 ? new Copy(
                         new Mark(sector.getLong(24), sector.getLong(32), sector.getLong(40)),
                         sector.getLong(48),
-                        new Reach(sector.getLong(56), sector.getLong(64) != 0))
+                        new UpperBound(sector.getLong(56), sector.getLong(64) != 0))
                 : Copy.DAMAGED;
     }
 
@@ -185,21 +196,24 @@ final class SyncedMark implements AutoCloseable {
         return mark;
     }
 
-    /** Sets the reach that is written from now on. */
-    void reach(Reach newReach) {
-        reach = newReach;
+    /** Sets the upper bound for later writes of the marker, without writing it now. */
+    void upperBound(UpperBound newBound) {
+        upperBound = newBound;
     }
 
-    /** Makes a reach durable in both copies, so that the loss of one brings back no older reach. */
-    void settle(Reach newReach) throws IOException {
-        if (!reach.equals(newReach)) {
-            reach = newReach;
+    /**
+     * Makes an upper bound durable in both copies, so that losing one copy cannot bring back an
+     * older bound.
+     */
+    void sync(UpperBound newBound) throws IOException {
+        if (!upperBound.equals(newBound)) {
+            upperBound = newBound;
             advance(mark);
-            settleBoth();
+            syncBothCopies();
         }
     }
 
-    /** Says that the log is synced up to there. Not durable. */
+    /** Writes a new marker, without syncing it. */
     void advance(Mark to) throws IOException {
         Invariant.check(
                 to.batch >= mark.batch && !mark.covers(to.segment, to.end),
@@ -216,23 +230,23 @@ final class SyncedMark implements AutoCloseable {
         sector.putLong(16, incarnation.getLeastSignificantBits());
         sector.putLong(24, to.segment).putLong(32, to.end).putLong(40, to.batch);
         sector.putLong(48, writes);
-        sector.putLong(56, reach.segment).putLong(64, reach.isClosed ? 1 : 0);
+        sector.putLong(56, upperBound.segment).putLong(64, upperBound.isClosed ? 1 : 0);
         WalFormat.seal(sector);
         file.write((long) copy * WalFormat.SECTOR, sector);
     }
 
     /**
-     * Writes the mark again as it was when it was opened, durably. To sync the file alone would
-     * prove nothing: the kernel may show bytes that a failed sync of an earlier life did not write,
-     * and no later sync writes them.
+     * Rewrites and syncs the marker that was read at opening. Syncing alone would prove nothing:
+     * after a failed sync before the restart, the page cache may hold bytes that no later sync
+     * writes.
      */
     void renew() throws IOException {
         advance(mark);
-        settle();
+        sync();
     }
 
-    /** Makes the present mark durable. */
-    void settle() throws IOException {
+    /** Makes the current marker durable. */
+    void sync() throws IOException {
         if (isWritten) {
             file.sync();
             isWritten = false;
@@ -240,11 +254,11 @@ final class SyncedMark implements AutoCloseable {
         }
     }
 
-    /** Makes the present mark durable in both copies. */
-    void settleBoth() throws IOException {
-        settle();
+    /** Makes the current marker durable in both copies. */
+    void syncBothCopies() throws IOException {
+        sync();
         advance(mark);
-        settle();
+        sync();
     }
 
     @Override

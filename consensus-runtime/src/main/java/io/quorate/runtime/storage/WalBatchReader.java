@@ -37,7 +37,7 @@ final class WalBatchReader {
             return number > 0;
         }
 
-        boolean isWhole() {
+        boolean isComplete() {
             return damage == null;
         }
 
@@ -50,16 +50,16 @@ final class WalBatchReader {
         }
     }
 
-    /** Reads the batch that begins at {@code at}, the beginning of a sector. */
+    /** Reads the batch at offset {@code at}, which must be sector-aligned. */
     static Found read(Segment segment, long at) throws IOException {
         Invariant.check(
                 at % WalFormat.SECTOR == 0,
-                "a batch is looked for at byte %d of segment %d, inside a sector",
+                "a batch is looked up at byte %d of segment %d, inside a sector",
                 at,
                 segment.number());
         ByteBuffer sector = WalFormat.allocate(WalFormat.SECTOR);
         segment.read(at, sector);
-        if (!WalFormat.isBatchHeader(sector, 0, segment.place(at))) {
+        if (!WalFormat.isBatchHeader(sector, 0, segment.location(at))) {
             boolean empty = WalFormat.isZero(sector, 0, WalFormat.SECTOR);
             String damage = empty ? "a batch is missing" : "the header of a batch is damaged";
             return Found.damaged(0, at + WalFormat.SECTOR, at, damage);
@@ -68,7 +68,7 @@ final class WalBatchReader {
         int body = WalFormat.batchBody(sector, 0);
         long end = at + WalFormat.batchSize(body);
         if (number < 1 || body < 0 || end > segment.size()) {
-            return Found.damaged(0, at + WalFormat.SECTOR, at, "a batch header makes no sense");
+            return Found.damaged(0, at + WalFormat.SECTOR, at, "a batch header is malformed");
         }
         ByteBuffer batch = WalFormat.allocate((int) (end - at));
         segment.read(at, batch);
@@ -100,7 +100,7 @@ final class WalBatchReader {
                     number,
                     end,
                     at + offset,
-                    "batch " + number + ": the bytes behind its last record are damaged");
+                    "batch " + number + ": the bytes after its last record are damaged");
         }
         return new Found(number, end, items, null, 0);
     }
@@ -108,26 +108,26 @@ final class WalBatchReader {
     private static @Nullable String damage(
             Segment segment, long at, ByteBuffer batch, int offset, int bodyEnd) {
         if (bodyEnd - offset < WalFormat.RECORD_HEADER) {
-            return "a record is cut";
+            return "a record is truncated";
         }
         int length = WalFormat.recordLength(batch, offset);
 
         if (length < 1 || length > bodyEnd - offset - WalFormat.RECORD_HEADER) {
             return name(batch, offset) + ": its length of " + length + " bytes is damaged";
         }
-        Place place = segment.place(at + offset);
-        if (!WalFormat.isRecord(batch, offset, place, length)) {
+        LogLocation location = segment.location(at + offset);
+        if (!WalFormat.isRecord(batch, offset, location, length)) {
             return name(batch, offset) + ": its checksum is wrong";
         }
         int payloadEnd = offset + WalFormat.RECORD_HEADER + length;
         int end = offset + WalFormat.recordSize(length);
         if (end > bodyEnd || !WalFormat.isZero(batch, payloadEnd, end)) {
-            return name(batch, offset) + ": the bytes behind it are damaged";
+            return name(batch, offset) + ": the bytes after it are damaged";
         }
         return null;
     }
 
-    /** Names a record by its own header, which may be damaged. */
+    /** Describes a record for an error message, using its header, which may be damaged. */
     private static String name(ByteBuffer buffer, int offset) {
         return "the record of group "
                 + WalFormat.recordGroup(buffer, offset)
@@ -136,9 +136,10 @@ final class WalBatchReader {
     }
 
     /**
-     * Reads one record that was found whole before.
+     * Reads and verifies the payload of an indexed record.
      *
      * @throws io.quorate.api.ConsensusException with {@link io.quorate.api.ConsensusError.Corrupt}
+     *     if the record is damaged
      */
     static Bytes payload(RecordIndex.Entry entry, int group, long lsn) throws IOException {
         int length = entry.length();
@@ -146,12 +147,12 @@ final class WalBatchReader {
         ByteBuffer buffer = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
         Segment segment = entry.segment();
         segment.read(entry.offset(), buffer);
-        Place place = segment.place(entry.offset());
+        LogLocation location = segment.location(entry.offset());
         boolean valid =
                 WalFormat.recordLength(buffer, 0) == length
                         && WalFormat.recordGroup(buffer, 0) == group
                         && WalFormat.recordLsn(buffer, 0) == lsn
-                        && WalFormat.isRecord(buffer, 0, place, length);
+                        && WalFormat.isRecord(buffer, 0, location, length);
         if (!valid) {
             throw segment.corrupt(
                     entry.offset(),
@@ -168,7 +169,7 @@ final class WalBatchReader {
                 item.lsn());
     }
 
-    /** Reads a record whose place is known; empty if it is damaged. */
+    /** Reads the payload of a record at a known location; empty if the record is damaged. */
     static Optional<Bytes> intactPayload(Segment segment, Item item) throws IOException {
         try {
             return Optional.of(payload(segment, item));

@@ -6,7 +6,9 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
 
-/** Encodes one batch after the other, each for its place in the log. Not thread-safe. */
+/**
+ * Encodes batches one at a time, each with checksums for its location in the log. Not thread-safe.
+ */
 final class WalBatchWriter {
 
     private static final int FIRST_CAPACITY = 64 << 10;
@@ -21,7 +23,7 @@ final class WalBatchWriter {
         return ByteBuffer.allocateDirect(bytes).order(ByteOrder.LITTLE_ENDIAN);
     }
 
-    /** Begins a batch that will be at {@code offset} of a segment. */
+    /** Starts a batch that will be written at {@code offset} of a segment. */
     void begin(Segment in, long offset, long batchNumber) {
         Invariant.check(batchNumber >= 1, "a reader takes batch %d for damaged", batchNumber);
         segment = in;
@@ -41,16 +43,16 @@ final class WalBatchWriter {
         int end = at + WalFormat.recordSize(payload.size());
         reserve((int) WalFormat.toSector(end));
         payload.copyTo(buffer.position(at + WalFormat.RECORD_HEADER));
-        WalFormat.putRecordHeader(buffer, at, place(at), payload.size(), group, lsn);
+        WalFormat.putRecordHeader(buffer, at, location(at), payload.size(), group, lsn);
         zeroTo(end);
         records++;
     }
 
-    private Place place(int at) {
+    private LogLocation location(int at) {
         if (segment == null) {
             throw new IllegalStateException("no batch was begun");
         }
-        return segment.place(batchOffset + at);
+        return segment.location(batchOffset + at);
     }
 
     /** The size of header and records so far. */
@@ -58,11 +60,14 @@ final class WalBatchWriter {
         return buffer.position();
     }
 
-    /** The whole batch, in whole sectors. Valid until the next one is begun. */
+    /**
+     * Returns the encoded batch, padded to full sectors. The buffer is valid until the next {@link
+     * #begin}.
+     */
     ByteBuffer finish() {
         int body = buffer.position() - WalFormat.BATCH_HEADER;
         zeroTo((int) WalFormat.toSector(buffer.position()));
-        WalFormat.putBatchHeader(buffer, 0, place(0), number, body, records);
+        WalFormat.putBatchHeader(buffer, 0, location(0), number, body, records);
         return buffer.flip();
     }
 

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 
-/** Opens all files of a storage, or makes them. */
+/** Opens or creates all files of a storage. */
 final class WalFiles {
 
     private WalFiles() {}
@@ -21,19 +21,19 @@ final class WalFiles {
             TreeMap<Integer, GroupLog> groups,
             TreeMap<Integer, FileSnapshotStore> snapshots) {}
 
-    /** Reads and checks all files before it changes any. */
+    /** Opens a storage. Recovery verifies the log and the snapshots before it modifies them. */
     static Opened open(Disk disk, StorageContext context, UUID opening, Redundancy redundancy)
             throws IOException {
         long segmentBytes = WalStorageProvider.segmentBytes(context.settings());
         redundancy.prepare(context);
         List<String> names = disk.list();
         if (!names.contains(Manifest.NAME)) {
-            checkNothingIsThere(disk, names);
+            checkNoStorageFiles(disk, names);
             Manifest.initial(Identity.of(context, opening)).writeTo(disk, Redundancy.NONE);
         }
         Manifest manifest = Manifest.read(disk, context);
         if (manifest.lastSegment() < manifest.firstSegment()) {
-            return make(disk, manifest, segmentBytes, redundancy);
+            return create(disk, manifest, segmentBytes, redundancy);
         }
         TreeMap<Integer, FileSnapshotStore> snapshots = FileSnapshotStore.openAll(disk, redundancy);
         try {
@@ -69,8 +69,8 @@ final class WalFiles {
         }
     }
 
-    /** Makes the files of a new log. After a crash before the end, the next start does it again. */
-    private static Opened make(
+    /** Creates the files of a new log. If a crash interrupts this, the next start repeats it. */
+    private static Opened create(
             Disk disk, Manifest manifest, long segmentBytes, Redundancy redundancy)
             throws IOException {
         SyncedMark mark = SyncedMark.create(disk, manifest.identity().incarnation());
@@ -82,7 +82,7 @@ final class WalFiles {
         return new Opened(files, writer, new TreeMap<>(), new TreeMap<>());
     }
 
-    private static void checkNothingIsThere(Disk disk, List<String> names) {
+    private static void checkNoStorageFiles(Disk disk, List<String> names) {
         for (String name : names) {
             if (isOurs(name) && !name.endsWith(AtomicFile.TEMPORARY_SUFFIX)) {
                 throw new ConsensusError.Corrupt(
@@ -107,7 +107,7 @@ final class WalFiles {
         }
     }
 
-    /** Whether a storage makes files of this name. */
+    /** Whether {@code name} is the name of a file that a storage creates. */
     static boolean isOurs(String name) {
         return name.equals(Manifest.NAME)
                 || name.equals(SyncedMark.NAME)
@@ -118,7 +118,7 @@ final class WalFiles {
                 || FileSnapshotStore.isSnapshotName(name);
     }
 
-    /** Removes all files of a storage that nothing has open. */
+    /** Removes all files of a closed storage. */
     static void destroy(Disk disk) throws IOException {
         for (String name : disk.list()) {
             if (isOurs(name)) {

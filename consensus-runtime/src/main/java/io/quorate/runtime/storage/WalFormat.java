@@ -6,12 +6,12 @@ import java.util.UUID;
 import java.util.zip.CRC32C;
 
 /**
- * The bytes of the log on disk, version 1. Numbers are little endian, checksums are CRC32C.
+ * The on-disk format of the log, version 1. Numbers are little-endian, checksums are CRC32C.
  *
- * <p>A segment is a file of a fixed size. At first it is full of zeros, or has the old content of
- * an earlier segment. Its first sector is its header; batches follow, each at the beginning of a
- * sector: a header, records, zeros up to the next sector. If there is no valid header at a place
- * for a batch header, nothing was written there yet.
+ * <p>A segment is a file of fixed size. Initially it contains zeros, or the stale content of a
+ * reused segment. Its first sector is its header. Batches follow, each starting at a sector
+ * boundary: a header, the records, and zeros up to the next boundary. If there is no valid header
+ * where the next batch would start, nothing has been written there yet.
  *
  * <pre>
  * segment header (one sector)          batch header          record
@@ -24,19 +24,19 @@ import java.util.zip.CRC32C;
  * 508  checksum         int
  * </pre>
  *
- * <p>The checksums of batch headers and records begin with their place (incarnation, segment
- * number, offset), so that data is valid only at the place where it was written.
+ * <p>The checksums of batch headers and records are seeded with their {@link LogLocation}, so that
+ * data is valid only where it was written.
  *
  * <p>No other class knows these offsets: to change the format, change this class.
  */
 final class WalFormat {
 
-    /** The largest record: a command of the largest size, and room around it. */
+    /** The maximum size of a record: enough for the largest command plus the engine's overhead. */
     static final int RECORD_BYTES_MAX = 32 << 20;
 
     static final int VERSION = 1;
 
-    /** The unit that a disk writes whole or not at all. Synced and other bytes never share one. */
+    /** The unit that a disk writes atomically. Synced and unsynced bytes never share a sector. */
     static final int SECTOR = 512;
 
     /** The offset of the first batch in a segment. */
@@ -74,7 +74,7 @@ final class WalFormat {
         return hex(number) + SEGMENT_SUFFIX;
     }
 
-    /** As 16 digits, so that names are in the order of their numbers. */
+    /** Formats a number as 16 hex digits, so that file names sort in numeric order. */
     static String hex(long number) {
         String digits = Long.toHexString(number);
         return "0".repeat(2 * Long.BYTES - digits.length()) + digits;
@@ -90,12 +90,12 @@ final class WalFormat {
         return (int) Math.min(RECORD_BYTES_MAX, room);
     }
 
-    /** The size in a batch of a record with a payload of this size. */
+    /** The space that a record with this payload size occupies in a batch. */
     static int recordSize(int payload) {
         return RECORD_HEADER + ((payload + 7) & ~7);
     }
 
-    /** The size in a segment of a batch whose records have this size together. */
+    /** The space that a batch occupies in a segment, if its records total {@code body} bytes. */
     static long batchSize(long body) {
         return toSector(BATCH_HEADER + body);
     }
@@ -127,7 +127,7 @@ final class WalFormat {
         return sector.equals(segmentHeader(incarnation, number, size)) ? size : 0;
     }
 
-    /** Puts a checksum over the rest of a sector at its end. */
+    /** Stores the checksum of a sector's other bytes in its last four bytes. */
     static void seal(ByteBuffer sector) {
         sector.putInt(SEAL_AT, sealOf(sector));
     }
@@ -145,22 +145,24 @@ final class WalFormat {
     // ---- batch headers, each at {@code at} of a buffer ----
 
     static void putBatchHeader(
-            ByteBuffer buffer, int at, Place place, long number, int body, int records) {
+            ByteBuffer buffer, int at, LogLocation location, long number, int body, int records) {
         buffer.putInt(at, BATCH_MAGIC);
         buffer.putLong(at + BATCH_NUMBER_AT, number);
         buffer.putInt(at + BATCH_BODY_AT, body);
         buffer.putInt(at + BATCH_RECORDS_AT, records);
-        buffer.putInt(at + BATCH_CHECKSUM_AT, batchChecksum(buffer, at, place));
+        buffer.putInt(at + BATCH_CHECKSUM_AT, batchChecksum(buffer, at, location));
     }
 
-    static boolean isBatchHeader(ByteBuffer buffer, int at, Place place) {
+    static boolean isBatchHeader(ByteBuffer buffer, int at, LogLocation location) {
         return buffer.getInt(at) == BATCH_MAGIC
-                && buffer.getInt(at + BATCH_CHECKSUM_AT) == batchChecksum(buffer, at, place);
+                && buffer.getInt(at + BATCH_CHECKSUM_AT) == batchChecksum(buffer, at, location);
     }
 
-    /** Covers the header from the number on. */
-    private static int batchChecksum(ByteBuffer buffer, int at, Place place) {
-        CRC32C crc = place.beginChecksum();
+    /**
+     * The checksum of a batch header: covers its location, and its fields from the batch number on.
+     */
+    private static int batchChecksum(ByteBuffer buffer, int at, LogLocation location) {
+        CRC32C crc = location.beginChecksum();
         crc.update(buffer.duplicate().position(at + BATCH_NUMBER_AT).limit(at + BATCH_HEADER));
         return (int) crc.getValue();
     }
@@ -169,7 +171,7 @@ final class WalFormat {
         return buffer.getLong(at + BATCH_NUMBER_AT);
     }
 
-    /** The size of the batch's records together. */
+    /** The total size of the batch's records. */
     static int batchBody(ByteBuffer buffer, int at) {
         return buffer.getInt(at + BATCH_BODY_AT);
     }
@@ -178,26 +180,29 @@ final class WalFormat {
         return buffer.getInt(at + BATCH_RECORDS_AT);
     }
 
-    // ---- records, each with its header at {@code at} of a buffer, and its payload behind it ----
+    // ---- records, each with its header at {@code at} of a buffer, followed by its payload ----
 
     /** Writes the header in front of a payload that is already in place. */
     static void putRecordHeader(
-            ByteBuffer buffer, int at, Place place, int length, int group, long lsn) {
+            ByteBuffer buffer, int at, LogLocation location, int length, int group, long lsn) {
         buffer.putInt(at + RECORD_LENGTH_AT, length);
         buffer.putInt(at + RECORD_GROUP_AT, group);
         buffer.putInt(at + RECORD_ZERO_AT, 0);
         buffer.putLong(at + RECORD_LSN_AT, lsn);
-        buffer.putInt(at + RECORD_CHECKSUM_AT, recordChecksum(buffer, at, place, length));
+        buffer.putInt(at + RECORD_CHECKSUM_AT, recordChecksum(buffer, at, location, length));
     }
 
     /** Whether the checksum is right for a payload of {@code length} bytes. */
-    static boolean isRecord(ByteBuffer buffer, int at, Place place, int length) {
-        return buffer.getInt(at + RECORD_CHECKSUM_AT) == recordChecksum(buffer, at, place, length);
+    static boolean isRecord(ByteBuffer buffer, int at, LogLocation location, int length) {
+        return buffer.getInt(at + RECORD_CHECKSUM_AT)
+                == recordChecksum(buffer, at, location, length);
     }
 
-    /** Covers all of the record but itself. */
-    private static int recordChecksum(ByteBuffer buffer, int at, Place place, int length) {
-        CRC32C crc = place.beginChecksum();
+    /**
+     * The checksum of a record: covers its location, and all its bytes except the checksum field.
+     */
+    private static int recordChecksum(ByteBuffer buffer, int at, LogLocation location, int length) {
+        CRC32C crc = location.beginChecksum();
         int end = at + RECORD_HEADER + length;
         crc.update(buffer.duplicate().position(at + RECORD_LENGTH_AT).limit(end));
         return (int) crc.getValue();

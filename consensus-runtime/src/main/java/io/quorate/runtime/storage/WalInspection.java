@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Inspects a storage that is not in use: reads the same data as a node at its start. */
+/** Inspects a closed storage without modifying it. It reads the same data as a starting node. */
 final class WalInspection {
 
     private final ReadOnlyDisk disk;
@@ -47,10 +47,10 @@ final class WalInspection {
     }
 
     /**
-     * The directory of a storage that nothing has open.
+     * Opens the directory of a closed storage for reading.
      *
-     * @throws ConsensusException with {@link ConsensusError.Invalid} if it has no storage, or one
-     *     in use
+     * @throws ConsensusException with {@link ConsensusError.Invalid} if it holds no storage, or the
+     *     storage is in use
      */
     static ReadOnlyDisk unused(Path directory) throws IOException {
         ReadOnlyDisk disk = new ReadOnlyDisk(directory);
@@ -91,12 +91,12 @@ final class WalInspection {
         Map<Integer, GroupLog> logs = recovery == null ? Map.of() : recovery.groups();
         TreeSet<Integer> groups = new TreeSet<>(logs.keySet());
         groups.addAll(snapshots.keySet());
-        List<GroupReport> told = new ArrayList<>();
+        List<GroupReport> reports = new ArrayList<>();
         for (int group : groups) {
             GroupLog log = logs.get(group);
             long first = log == null ? 1 : log.firstLsn();
             long last = log == null ? 0 : log.lastLsn();
-            told.add(new GroupReport(group, first, last, snapshot(group)));
+            reports.add(new GroupReport(group, first, last, snapshot(group)));
             if (log != null) {
                 visit(log, visitor);
             }
@@ -108,7 +108,7 @@ final class WalInspection {
                 identity.engine(),
                 identity.incarnation(),
                 files(),
-                told);
+                reports);
     }
 
     private Optional<SnapshotInfo> snapshot(int group) {
@@ -117,9 +117,13 @@ final class WalInspection {
 
     private void visit(GroupLog log, RecordVisitor visitor) {
         for (long lsn = log.firstLsn(); lsn <= log.lastLsn(); lsn++) {
-            RecordIndex.Entry place = log.place(lsn);
+            RecordIndex.Entry location = log.location(lsn);
             visitor.onRecord(
-                    log.group(), lsn, path(place.segment().name()), place.offset(), log.read(lsn));
+                    log.group(),
+                    lsn,
+                    path(location.segment().name()),
+                    location.offset(),
+                    log.read(lsn));
         }
     }
 
@@ -147,7 +151,7 @@ final class WalInspection {
             return "a temporary file of an interrupted write";
         }
         if (NoteFile.isName(name)) {
-            return "a note beside the log";
+            return "a metadata record";
         }
         if (FileSnapshotStore.isSnapshotName(name)) {
             return "a snapshot, or one that is being received";
@@ -175,7 +179,7 @@ final class WalInspection {
         for (int i = 0; i < recovery.segments().size(); i++) {
             Segment segment = recovery.segments().get(i);
             if (segment.name().equals(name)) {
-                if (!segment.isNamed()) {
+                if (!segment.hasValidHeader()) {
                     return "its header is damaged, and is written again at the next start";
                 }
                 return i < end.segment()
@@ -183,7 +187,7 @@ final class WalInspection {
                         : i == end.segment() ? "written up to byte " + end.at() : "still empty";
             }
         }
-        boolean given = name.compareTo(WalFormat.segmentName(manifest.firstSegment())) < 0;
-        return given ? "released, and used again later" : "not in the manifest";
+        boolean isReleased = name.compareTo(WalFormat.segmentName(manifest.firstSegment())) < 0;
+        return isReleased ? "released, and used again later" : "not in the manifest";
     }
 }

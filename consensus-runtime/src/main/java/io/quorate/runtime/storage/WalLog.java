@@ -7,7 +7,7 @@ import io.quorate.api.ReplicaLog;
 import io.quorate.runtime.Invariant;
 import java.util.List;
 
-/** The log of one group, open for one user. */
+/** The open {@link ReplicaLog} of one group in a {@link WalStorage}. */
 final class WalLog implements ReplicaLog {
 
     private final GroupLog records;
@@ -19,10 +19,10 @@ final class WalLog implements ReplicaLog {
     private volatile boolean closed;
 
     /** Held during calls of the listener. Guards the two fields below. */
-    private final Object telling = new Object();
+    private final Object listenerLock = new Object();
 
-    private long told;
-    private boolean toldFailure;
+    private long reportedLsn;
+    private boolean hasReportedFailure;
 
     WalLog(
             GroupLog records,
@@ -37,7 +37,7 @@ final class WalLog implements ReplicaLog {
         this.recordBytesMax = recordBytesMax;
         this.onRelease = onRelease;
         this.onClose = onClose;
-        this.told = records.durableLsn();
+        this.reportedLsn = records.durableLsn();
     }
 
     @Override
@@ -67,22 +67,28 @@ final class WalLog implements ReplicaLog {
         return last;
     }
 
-    /** Reports newly durable records, or a failure, to the listener. Called on the lane. */
-    void tell() {
-        synchronized (telling) {
-            if (closed || toldFailure) {
+    /**
+     * Notifies the listener of newly durable records, or of a failure. Called on the commit
+     * executor.
+     */
+    void notifyListener() {
+        synchronized (listenerLock) {
+            if (closed || hasReportedFailure) {
                 return;
             }
             long durable = records.durableLsn();
             Invariant.check(
-                    durable >= told, "record %d was durable, and now only %d is", told, durable);
-            if (durable > told) {
-                told = durable;
+                    durable >= reportedLsn,
+                    "record %d was durable, and now only %d is",
+                    reportedLsn,
+                    durable);
+            if (durable > reportedLsn) {
+                reportedLsn = durable;
                 listener.durable(durable);
             }
             ConsensusError failure = lane.failure();
             if (failure != null && !closed) {
-                toldFailure = true;
+                hasReportedFailure = true;
                 listener.failed(failure);
             }
         }
@@ -122,7 +128,7 @@ final class WalLog implements ReplicaLog {
 
     @Override
     public void close() {
-        synchronized (telling) {
+        synchronized (listenerLock) {
             if (closed) {
                 return;
             }

@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Recovers a log: first reads and checks all of it and changes nothing, then clears a batch that a
- * crash has left half written.
+ * Recovers a log at startup. It first reads and verifies the entire log without modifying it, and
+ * then clears a batch that a crash left half written.
  */
 final class WalRecovery {
 
@@ -36,9 +36,9 @@ final class WalRecovery {
         manifest.released()
                 .forEach((group, firstLsn) -> groups.put(group, new GroupLog(group, firstLsn)));
         Set<String> names = new HashSet<>(disk.list());
-        checkThere(disk, names, SyncedMark.NAME, "the mark of what is synced");
+        checkExists(disk, names, SyncedMark.NAME, "the mark of what is synced");
         for (long n = manifest.firstSegment(); n <= manifest.lastSegment(); n++) {
-            checkThere(disk, names, WalFormat.segmentName(n), "this segment of the log");
+            checkExists(disk, names, WalFormat.segmentName(n), "this segment of the log");
         }
         mark = SyncedMark.open(disk, manifest.identity().incarnation());
         try {
@@ -56,13 +56,14 @@ final class WalRecovery {
     /**
      * Reads a log that has at least one segment.
      *
-     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Corrupt}
+     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Corrupt} if the log is
+     *     damaged
      */
     static WalRecovery read(Disk disk, Manifest manifest) throws IOException {
         return new WalRecovery(disk, manifest);
     }
 
-    private static void checkThere(Disk disk, Collection<String> names, String name, String what) {
+    private static void checkExists(Disk disk, Collection<String> names, String name, String what) {
         if (!names.contains(name)) {
             throw new ConsensusError.Corrupt(
                             disk.description() + "/" + name, 0, what + " is missing")
@@ -110,9 +111,9 @@ final class WalRecovery {
     }
 
     /**
-     * Clears the remains of a crash, and creates a writer that continues at the end of the log.
+     * Clears a torn tail, and creates a writer that appends to the log.
      *
-     * @param segmentBytes the size of segments from now on
+     * @param segmentBytes the size of new segments
      */
     LogWriter repair(SegmentFiles files, long segmentBytes) throws IOException {
         for (GroupLog log : groups.values()) {
@@ -120,10 +121,10 @@ final class WalRecovery {
         }
         Segment last = segments.get(end.segment());
         files.redundancy().checkEnd(last, end.at());
-        mark.reach(files.redundancy().reach(last.number(), false));
+        mark.upperBound(files.redundancy().upperBound(last.number(), false));
         mark.renew();
-        renewHeaders();
-        secureLastBatch();
+        rewriteDamagedHeaders();
+        makeLastBatchDurable();
         clear(end.segment(), end.at());
         for (int i = end.segment() + 1; i < segments.size(); i++) {
             clear(i, WalFormat.FIRST_BATCH);
@@ -134,31 +135,31 @@ final class WalRecovery {
         for (int i = 0; i < segments.size(); i++) {
             files.adopt(segments.get(i), i <= end.segment());
         }
-        mark.settleBoth();
+        mark.syncBothCopies();
         disk.sync();
         checkAllSynced();
         return new LogWriter(files, mark, segments.get(end.segment()), end.at(), end.nextBatch());
     }
 
-    private void renewHeaders() throws IOException {
+    private void rewriteDamagedHeaders() throws IOException {
         for (Segment segment : segments) {
-            if (!segment.isNamed()) {
+            if (!segment.hasValidHeader()) {
                 LOG.warn(
-                        "the header of {}/{} is damaged; all that it says is known without it",
+                        "the header of {}/{} is damaged; it is rewritten",
                         disk.description(),
                         segment.name());
-                segment.renewHeader();
+                segment.rewriteHeader();
             }
         }
     }
 
     /**
-     * Makes the last batch durable if it is complete without a proof that it was synced. Syncing
-     * its file would prove nothing: after a failed sync in an earlier life, the bytes may be
-     * readable although no later sync writes them. Writing them again in the same place could tear
-     * them. So they are copied to a new file.
+     * Makes the last batch durable if it is complete but not known to be synced, by copying its
+     * segment to a new file. Syncing the old file would prove nothing: after a failed sync before
+     * the restart, the page cache may hold bytes that no later sync writes. Rewriting the batch in
+     * place could tear it.
      */
-    private void secureLastBatch() throws IOException {
+    private void makeLastBatchDurable() throws IOException {
         Segment in = end.lastBatchIn();
         if (in == null || mark.mark().covers(in.number(), end.lastBatchAt())) {
             return;
@@ -167,7 +168,10 @@ final class WalRecovery {
         mark.advance(new Mark(in.number(), end.lastBatchEnd(), end.nextBatch() - 1));
     }
 
-    /** The groups take all their records for durable from now on. */
+    /**
+     * Checks that the last batch is synced, because from now on all recovered records count as
+     * durable.
+     */
     private void checkAllSynced() {
         Segment in = end.lastBatchIn();
         Invariant.check(
@@ -179,8 +183,8 @@ final class WalRecovery {
     private void clear(int index, long from) throws IOException {
         Segment segment = segments.get(index);
         checkNotSynced(segment, from);
-        long dirtyEnd = end.rests().get(index - end.segment()).dirtyEnd();
-        boolean cut = segment.isCut();
+        long dirtyEnd = end.tails().get(index - end.segment()).dirtyEnd();
+        boolean cut = segment.isTruncated();
         if (cut) {
             segment.restoreSize();
         }
@@ -201,7 +205,10 @@ final class WalRecovery {
                 from);
     }
 
-    /** The setting may have changed since, and the largest record with it. */
+    /**
+     * Recreates an empty segment if the configured segment size has changed, because the maximum
+     * record size depends on it.
+     */
     private void resizeIfEmpty(int index, long segmentBytes) throws IOException {
         Segment segment = segments.get(index);
         boolean empty = index > end.segment() || end.at() == WalFormat.FIRST_BATCH;
@@ -213,7 +220,7 @@ final class WalRecovery {
         }
     }
 
-    /** Closes the files again, if the log is not used. */
+    /** Closes the files, if the log will not be used. */
     void close() throws IOException {
         mark.close();
         for (Segment segment : segments) {

@@ -20,18 +20,18 @@ import java.util.concurrent.Executor;
 /**
  * A write-ahead log for all groups of a node, and their snapshots, on a {@link Disk}.
  *
- * <p>Records of all groups are in one sequence of segments, and one sync covers all records that
- * arrived during the previous one. Appended records wait in memory until they are synced. Their
- * number has no limit here: a core cannot take back a step, so the host limits the amount of
- * pending work.
+ * <p>The records of all groups share one sequence of segments, and one sync covers all records that
+ * arrived during the previous sync. Appended records are held in memory until they are synced. This
+ * class does not limit their number: a core cannot undo a step, so the host limits the pending work
+ * instead.
  *
- * <p>A segment is removed when no group needs a record in it. So a group that writes rarely keeps
- * the segments of all groups behind its oldest record; it should append its state again from time
- * to time, and release the earlier records.
+ * <p>A segment is removed when no group needs a record in it. So a group that rarely writes retains
+ * all segments since its oldest record; it should periodically append its state again, and release
+ * the earlier records.
  *
- * <p>After a failed write or sync the storage has failed for good: listeners are informed, and
- * every append is refused. A full disk is no failure: appends need no more room than their segment
- * has, and when it is full, records wait until there is room for the next one.
+ * <p>A failed write or sync fails the storage permanently: listeners are notified, and every append
+ * is refused. A full disk is not a failure. Segments are preallocated, and when the current one is
+ * full, records wait until there is space for the next one.
  */
 public final class WalStorage implements Storage {
 
@@ -57,7 +57,7 @@ public final class WalStorage implements Storage {
     private boolean closed;
 
     /**
-     * Whether segments are still to be removed, because a full disk had no room for a new manifest.
+     * Whether removing segments must be retried, because the disk was too full for a new manifest.
      */
     private volatile boolean reclaimDue;
 
@@ -102,9 +102,9 @@ public final class WalStorage implements Storage {
     }
 
     /**
-     * As {@link #open(Disk, StorageContext, Executor)}, without randomness.
+     * Like {@link #open(Disk, StorageContext, Executor)}, but deterministic.
      *
-     * @param opening the {@link Storage#opening}, and the incarnation if the storage is made now
+     * @param opening the {@link Storage#opening}; also the incarnation, if the storage is new
      */
     public static WalStorage open(
             Disk disk, StorageContext context, Executor walLane, UUID opening) {
@@ -112,9 +112,9 @@ public final class WalStorage implements Storage {
     }
 
     /**
-     * Opens or makes a storage.
+     * Opens or creates a storage.
      *
-     * @param onClose run when it is closed
+     * @param onClose runs when the storage is closed
      */
     static WalStorage open(
             Disk disk,
@@ -188,7 +188,7 @@ public final class WalStorage implements Storage {
         try {
             return NoteFile.read(disk, incarnation, group);
         } catch (IOException e) {
-            throw failed("the note of group " + group + " cannot be read", e);
+            throw failed("the metadata record of group " + group + " cannot be read", e);
         }
     }
 
@@ -200,10 +200,12 @@ public final class WalStorage implements Storage {
         } catch (DiskFullException e) {
             throw new ConsensusException(
                     new ConsensusError.DiskFull(
-                            disk.description() + " has no room for the note of group " + group),
+                            disk.description()
+                                    + " has no space for the metadata record of group "
+                                    + group),
                     e);
         } catch (IOException e) {
-            throw failed("the note of group " + group + " cannot be written", e);
+            throw failed("the metadata record of group " + group + " cannot be written", e);
         }
     }
 
@@ -218,7 +220,8 @@ public final class WalStorage implements Storage {
             files.rename(engine);
         } catch (DiskFullException e) {
             throw new ConsensusException(
-                    new ConsensusError.DiskFull(disk.description() + " has no room for a manifest"),
+                    new ConsensusError.DiskFull(
+                            disk.description() + " has no space for a manifest"),
                     e);
         } catch (IOException e) {
             throw failed("it cannot be given to engine '" + engine + "'", e);
@@ -251,7 +254,7 @@ public final class WalStorage implements Storage {
         RuntimeException thrown = null;
         for (WalLog log : openLogs()) {
             try {
-                log.tell();
+                log.notifyListener();
             } catch (RuntimeException e) {
                 thrown = e;
             }
@@ -268,7 +271,7 @@ public final class WalStorage implements Storage {
         }
     }
 
-    /** Work on files that no append waits for. */
+    /** File maintenance that no append waits for. */
     private interface FileTask {
         void run() throws IOException;
     }
@@ -284,7 +287,7 @@ public final class WalStorage implements Storage {
                     } catch (IOException e) {
                         lane.fail("the files of the log cannot be changed: " + e);
                     } catch (RuntimeException | Error e) {
-                        lane.fail("the files of the log broke: " + e);
+                        lane.fail("the files of the log has failed: " + e);
                         throw e;
                     }
                 });
@@ -300,7 +303,8 @@ public final class WalStorage implements Storage {
         for (GroupLog log : logs) {
             needed = Math.min(needed, log.oldestSegment());
         }
-        // Read after the needed segment: no record at or above these is in a segment before it.
+        // Read these after the needed segment, so that no earlier segment has a record at or above
+        // them.
         SortedMap<Integer, Long> released = new TreeMap<>();
         for (GroupLog log : logs) {
             released.put(log.group(), log.firstLsn());
@@ -329,7 +333,7 @@ public final class WalStorage implements Storage {
             FileSnapshotStore.closeAll(snapshotStores());
             files.close();
         } catch (IOException e) {
-            // All is durable, or the log has failed. A file that cannot be closed changes nothing.
+            // All records are durable, or the log has already failed, so no data is at risk.
             lane.fail("the files of the log cannot be closed: " + e);
         } finally {
             onClose.run();

@@ -22,7 +22,7 @@ public final class WalStorageProvider implements StorageProvider {
     static final String SEGMENT_BYTES = "segment_bytes";
     static final String BATCH_BYTES = "batch_bytes";
 
-    /** The setting that turns the repair of a server's files on. */
+    /** The setting that enables the repair of a server's damaged files. */
     public static final String REPAIR = "repair";
 
     /** The setting for the pace of the scrub. */

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 /** The two threads of a storage in production, and its lock on the directory. */
 final class WalThreads {
 
-    /** The time between two checks for room on a full disk. */
+    /** The time between two checks for free space on a full disk. */
     private static final long PAUSE_MILLIS = 100;
 
     private static final long IDLE_SECONDS = 5;
@@ -24,7 +24,7 @@ final class WalThreads {
     private final Set<Thread> own = ConcurrentHashMap.newKeySet();
 
     /**
-     * @param held closed when both threads have ended
+     * @param held the lock on the directory, which is closed after both threads have exited
      */
     WalThreads(String name, Closeable held) {
         this.commit = thread(name);
@@ -45,7 +45,7 @@ final class WalThreads {
                     own.add(thread);
                     return thread;
                 },
-                // Tasks that come after the end have nothing left to do.
+                // Tasks submitted after shutdown have nothing left to do.
                 new ThreadPoolExecutor.DiscardPolicy());
     }
 
@@ -58,9 +58,9 @@ final class WalThreads {
     }
 
     /**
-     * Ends both threads, each after the tasks that it has, and lets go of the directory. A thread
-     * is never interrupted: that would close the files it uses. If one of the two calls this, it
-     * does not wait for their end.
+     * Stops both threads after their queued tasks, and unlocks the directory. The threads are never
+     * interrupted, because that would close the files they use. If one of them calls this method,
+     * it does not wait for them to exit.
      */
     void close() {
         commit.shutdown();

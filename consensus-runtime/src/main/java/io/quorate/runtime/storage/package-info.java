@@ -1,4 +1,7 @@
-/** Storage: the write-ahead log in segments, its group commit, snapshots, and both in memory. */
+/**
+ * The storage: a segmented write-ahead log with group commit, snapshot files, and in-memory
+ * versions of both.
+ */
 @NullMarked
 package io.quorate.runtime.storage;
 

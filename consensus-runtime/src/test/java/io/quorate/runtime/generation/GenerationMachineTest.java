@@ -23,7 +23,7 @@ class GenerationMachineTest {
     private static final List<Member> MEMBERS = List.of(Member.voter(NodeId.of(1), "one"));
     private static final Seal CLOSE = new Seal.Close("next", Map.of(), List.of(NodeId.of(1)));
 
-    private final List<String> heard = new ArrayList<>();
+    private final List<String> reported = new ArrayList<>();
     private final Recorded state = new Recorded();
     private final GenerationMachine machine = machine(state);
 
@@ -31,7 +31,7 @@ class GenerationMachineTest {
         return new GenerationMachine(
                 of,
                 Generation.first("first", Membership.initial(MEMBERS)),
-                new Heard(),
+                new RecordingListener(),
                 of.lastApplied());
     }
 
@@ -69,7 +69,7 @@ class GenerationMachineTest {
     void onlyTheFirstEndCounts() {
         apply(1, Bytes.utf8("a"), CLOSE.encode());
         apply(3, open(1), open(2), open(2), CLOSE.encode(), Bytes.utf8("b"));
-        assertThat(heard).containsExactly("closed at 2", "opened after 4 with 1");
+        assertThat(reported).containsExactly("closed at 2", "opened after 4 with 1");
         assertThat(machine.isOver()).isTrue();
         assertThat(state.commands).containsExactly("1:a");
     }
@@ -78,7 +78,7 @@ class GenerationMachineTest {
     void commandsCountAgainAfterAChangeWasCalledOff() {
         Seal reopen = new Seal.Reopen(1, "why");
         apply(1, CLOSE.encode(), Bytes.utf8("a"), reopen.encode(), Bytes.utf8("b"), open(1));
-        assertThat(heard).containsExactly("closed at 1", "reopened");
+        assertThat(reported).containsExactly("closed at 1", "reopened");
         assertThat(state.commands).containsExactly("4:b");
         assertThat(machine.isOpen()).isTrue();
     }
@@ -89,7 +89,7 @@ class GenerationMachineTest {
         GenerationMachine again = machine(state);
         assertThat(again.lastApplied()).isEqualTo(1);
         again.apply(List.of(decision(2, CLOSE.encode()), decision(3, open(2))));
-        assertThat(heard).hasSize(4);
+        assertThat(reported).hasSize(4);
     }
 
     @Test
@@ -114,20 +114,20 @@ class GenerationMachineTest {
         return new Decision(position, 1, command);
     }
 
-    private final class Heard implements GenerationMachine.Listener {
+    private final class RecordingListener implements GenerationMachine.Listener {
         @Override
         public void closed(Closing closing) {
-            heard.add("closed at " + closing.position());
+            reported.add("closed at " + closing.position());
         }
 
         @Override
         public void reopened(Closing closing, String reason) {
-            heard.add("reopened");
+            reported.add("reopened");
         }
 
         @Override
         public void opened(Closing closing, Generation next) {
-            heard.add("opened after " + next.start() + " with " + next.lastCommand());
+            reported.add("opened after " + next.start() + " with " + next.lastCommand());
         }
     }
 

@@ -33,7 +33,7 @@ class StateTransferTest {
 
     @TempDir Path directory;
 
-    private final List<Control.Fetch> asked = new ArrayList<>();
+    private final List<ControlMessage.Fetch> asked = new ArrayList<>();
     private final StateLender lender = new StateLender(PIECE_BYTES);
     private Storage storage;
     private SnapshotStore from;
@@ -66,8 +66,8 @@ class StateTransferTest {
         long now = 0;
         for (int i = 0; !fetch.isComplete(); i++) {
             now += SECOND;
-            fetch.ask(now, (node, message) -> asked.add((Control.Fetch) message));
-            Control.Piece piece = lender.piece(TAKER, last(), from, now);
+            fetch.ask(now, (node, message) -> asked.add((ControlMessage.Fetch) message));
+            ControlMessage.Chunk piece = lender.piece(TAKER, last(), from, now);
             boolean isLost = i % 3 == 1;
             if (!isLost) {
                 assertThat(fetch.take(LENDER, piece, now)).isTrue();
@@ -82,7 +82,7 @@ class StateTransferTest {
     @Test
     void goesOnThoughANewerSnapshotHasTakenItsPlace() throws IOException {
         StateFetch fetch = fetch(take(10, "the older state"));
-        Control.Piece first = next(fetch, SECOND);
+        ControlMessage.Chunk first = next(fetch, SECOND);
         take(20, "the newer state");
         assertThat(fetch.take(LENDER, first, SECOND)).isTrue();
         assertThat(fetch.take(LENDER, next(fetch, 2 * SECOND), 2 * SECOND)).isTrue();
@@ -98,12 +98,12 @@ class StateTransferTest {
         assertThat(fetch.isOver(LENDER, next(fetch, SECOND))).isTrue();
     }
 
-    private Control.Piece next(StateFetch fetch, long now) {
-        fetch.ask(now, (node, message) -> asked.add((Control.Fetch) message));
+    private ControlMessage.Chunk next(StateFetch fetch, long now) {
+        fetch.ask(now, (node, message) -> asked.add((ControlMessage.Fetch) message));
         return lender.piece(TAKER, last(), from, now);
     }
 
-    private Control.Fetch last() {
+    private ControlMessage.Fetch last() {
         return asked.get(asked.size() - 1);
     }
 

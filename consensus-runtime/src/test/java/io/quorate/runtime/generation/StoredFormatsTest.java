@@ -44,7 +44,7 @@ class StoredFormatsTest {
     }
 
     @Test
-    void noteIsReadFromItsPlace(@TempDir Path folder) {
+    void chainIsReadFromItsMetadataRecord(@TempDir Path folder) {
         MemoryStorageProvider storages = new MemoryStorageProvider();
         try (Storage storage =
                 storages.open(
@@ -55,11 +55,11 @@ class StoredFormatsTest {
                                 folder,
                                 Settings.defaults(storages)))) {
             storage.putNote(1 << 30, bytes(NOTE));
-            Places places = new Places(storage, 0);
+            GenerationStorage stores = new GenerationStorage(storage, 0);
 
-            assertThat(Chain.read(places))
+            assertThat(GenerationChain.read(stores))
                     .contains(
-                            Chain.from(
+                            GenerationChain.from(
                                     new Generation(
                                             2,
                                             "paxos",
@@ -70,7 +70,7 @@ class StoredFormatsTest {
                                             3,
                                             5,
                                             "raft")));
-            assertThat(places.of(2)).isEqualTo(131_072);
+            assertThat(stores.of(2)).isEqualTo(131_072);
         }
     }
 

@@ -57,7 +57,7 @@ class SwitchableEngineTest {
     private final CompletableFuture<SoloEngine> first = new CompletableFuture<>();
     private final CompletableFuture<SoloEngine> next = new CompletableFuture<>();
     private final CompletableFuture<String> served = new CompletableFuture<>();
-    private final Post post = new Post();
+    private final PeerTransport peer = new PeerTransport();
     private SoloEngine.Start start = first::complete;
     private SoloEngine.Start startNext = next::complete;
     private Membership members = MEMBERS;
@@ -96,7 +96,7 @@ class SwitchableEngineTest {
                         0,
                         SELF,
                         members,
-                        post,
+                        peer,
                         storage,
                         new GenerationMachineTest.Recorded(),
                         EngineLimits.DEFAULT,
@@ -113,7 +113,7 @@ class SwitchableEngineTest {
     }
 
     @Test
-    void hearsOfAnEndThatIsHandedOverWhileItsEngineStarts() throws Exception {
+    void handlesSealsThatAreAppliedWhileItsEngineStarts() throws Exception {
         CountDownLatch never = new CountDownLatch(1);
         start =
                 started -> {
@@ -142,14 +142,14 @@ class SwitchableEngineTest {
     }
 
     @Test
-    void answersThatWereGivenBeforeAnotherChangeCountNoMore() throws Exception {
+    void precheckResponsesFromBeforeAnotherChangeAreIgnored() throws Exception {
         begin();
         CompletableFuture<Generation> outcome =
                 engine.changeEngine(EngineChange.to("next")).toCompletableFuture();
-        Control.Question question = (Control.Question) post.next();
+        ControlMessage.PrecheckRequest request = (ControlMessage.PrecheckRequest) peer.next();
         in(first).propose(CLOSE.encode());
         in(served);
-        post.deliver(new Control.Answer(question.id(), "", false));
+        peer.deliver(new ControlMessage.PrecheckResponse(request.id(), "", false));
         assertThatThrownBy(() -> in(outcome))
                 .hasMessageContaining("another change came first, to 'next'");
         assertThat(engine.generation().orElseThrow().number()).isEqualTo(1);
@@ -164,25 +164,29 @@ class SwitchableEngineTest {
         begin();
         CompletableFuture<Generation> outcome =
                 engine.changeEngine(EngineChange.to("next")).toCompletableFuture();
-        post.deliver(new Control.Answer(((Control.Question) post.next()).id(), "", false));
+        peer.deliver(
+                new ControlMessage.PrecheckResponse(
+                        ((ControlMessage.PrecheckRequest) peer.next()).id(), "", false));
 
         assertThatThrownBy(() -> in(outcome)).hasMessageContaining("a broken disk");
     }
 
     @Test
-    void refusesAnEngineThatWouldBeginInAnotherWay() throws Exception {
+    void refusesAnEngineWithConflictingSettings() throws Exception {
         begin();
         Bytes other = Bytes.utf8("the beginning with other quorums");
-        post.deliver(new Control.Question(7, 0, "next", 1, Map.of(), MEMBERS, other));
-        Control.Answer answer = (Control.Answer) post.next();
+        peer.deliver(new ControlMessage.PrecheckRequest(7, 0, "next", 1, Map.of(), MEMBERS, other));
+        ControlMessage.PrecheckResponse answer = (ControlMessage.PrecheckResponse) peer.next();
         assertThat(answer.problem()).contains("has other settings for it");
     }
 
     @Test
     void asksToTryAgainWhileItIsInAnotherGenerationThanTheLeader() throws Exception {
         begin();
-        post.deliver(new Control.Question(7, 1, "next", 1, Map.of(), MEMBERS, Bytes.EMPTY));
-        Control.Answer answer = (Control.Answer) post.next();
+        peer.deliver(
+                new ControlMessage.PrecheckRequest(
+                        7, 1, "next", 1, Map.of(), MEMBERS, Bytes.EMPTY));
+        ControlMessage.PrecheckResponse answer = (ControlMessage.PrecheckResponse) peer.next();
         assertThat(answer.problem()).contains("not in generation 1");
         assertThat(answer.temporary()).isTrue();
     }
@@ -199,15 +203,17 @@ class SwitchableEngineTest {
     }
 
     @Test
-    void asksAgainWhileAMemberIsNotReady() throws Exception {
+    void retriesThePrecheckWhileAMemberIsNotReady() throws Exception {
         begin();
         CompletableFuture<Generation> outcome =
                 engine.changeEngine(EngineChange.to("next")).toCompletableFuture();
 
-        post.deliver(new Control.Answer(((Control.Question) post.next()).id(), "is busy", true));
-        Control.Question again = (Control.Question) post.next();
+        peer.deliver(
+                new ControlMessage.PrecheckResponse(
+                        ((ControlMessage.PrecheckRequest) peer.next()).id(), "is busy", true));
+        ControlMessage.PrecheckRequest again = (ControlMessage.PrecheckRequest) peer.next();
         assertThat(outcome).isNotDone();
-        post.deliver(new Control.Answer(again.id(), "", false));
+        peer.deliver(new ControlMessage.PrecheckResponse(again.id(), "", false));
 
         assertThat(in(outcome).number()).isEqualTo(1);
     }
@@ -217,11 +223,14 @@ class SwitchableEngineTest {
         begin();
         in(first).propose(CLOSE.encode());
         in(served);
-        assertThat(post.next()).isInstanceOf(Control.Here.class);
+        assertThat(peer.next()).isInstanceOf(ControlMessage.GenerationReport.class);
 
-        post.deliver(new Control.Question(7, 1, "next", 1, Map.of(), MEMBERS, Bytes.EMPTY));
+        peer.deliver(
+                new ControlMessage.PrecheckRequest(
+                        7, 1, "next", 1, Map.of(), MEMBERS, Bytes.EMPTY));
 
-        assertThat(((Control.Answer) post.next()).problem()).contains("has not completed");
+        assertThat(((ControlMessage.PrecheckResponse) peer.next()).problem())
+                .contains("has not completed");
     }
 
     @Test
@@ -235,8 +244,8 @@ class SwitchableEngineTest {
                 };
         begin();
 
-        post.deliver(
-                new Control.Here(
+        peer.deliver(
+                new ControlMessage.GenerationReport(
                         new Generation(3, "next", Map.of(), MEMBERS, 9, 0, 0, 0, "first"),
                         new SnapshotInfo(10, Bytes.EMPTY, 0, 0)));
 
@@ -286,10 +295,12 @@ class SwitchableEngineTest {
         CompletableFuture<Membership> outcome =
                 engine.changeMembership(change).toCompletableFuture();
         // The answer comes after the first look at the change.
-        post.deliver(new Control.Question(1, 7, "next", 1, Map.of(), MEMBERS, Bytes.EMPTY));
-        post.next();
+        peer.deliver(
+                new ControlMessage.PrecheckRequest(
+                        1, 7, "next", 1, Map.of(), MEMBERS, Bytes.EMPTY));
+        peer.next();
         in(first).propose(CLOSE.encode());
-        assertThatThrownBy(() -> in(outcome)).hasMessageContaining("look at the members");
+        assertThatThrownBy(() -> in(outcome)).hasMessageContaining("check the members");
     }
 
     @Test
@@ -314,10 +325,10 @@ class SwitchableEngineTest {
         Member successor = Member.voter(NodeId.of(3), "two");
 
         in(next).namePeers(self);
-        assertThat(post.peers).containsExactly(self, Member.voter(OTHER, "two"));
+        assertThat(peer.peers).containsExactly(self, Member.voter(OTHER, "two"));
 
         in(next).namePeers(self, successor);
-        assertThat(post.peers).containsExactly(self, successor);
+        assertThat(peer.peers).containsExactly(self, successor);
     }
 
     private static void await(BooleanSupplier condition) throws InterruptedException {
@@ -339,24 +350,24 @@ class SwitchableEngineTest {
     }
 
     /** Keeps what is sent to the other node. */
-    private static final class Post implements Transport {
+    private static final class PeerTransport implements Transport {
         private final BlockingQueue<Envelope> sent = new LinkedBlockingQueue<>();
         private volatile List<Member> peers = List.of();
         private volatile EnvelopeListener listener = (channel, envelope) -> {};
 
-        Control next() throws InterruptedException {
+        ControlMessage next() throws InterruptedException {
             Envelope envelope = sent.poll(10, TimeUnit.SECONDS);
             assertThat(envelope).isNotNull();
-            return Control.decode(envelope.kind(), envelope.payload());
+            return ControlMessage.decode(envelope.kind(), envelope.payload());
         }
 
-        void deliver(Control message) {
+        void deliver(ControlMessage message) {
             listener.onEnvelope(
                     Channel.MESSAGES,
                     new Envelope(
                             CLUSTER,
                             0,
-                            Router.CONTROL,
+                            GenerationRouter.CONTROL,
                             OTHER,
                             SELF,
                             message.kind(),

@@ -25,14 +25,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** A core, a log or a state machine with a bug stops its replica before the bug does harm. */
 class BrokenPartsTest {
 
-    private static Arguments asks(String complaint, Consumer<Effects<String>> effect) {
-        return Arguments.of(complaint, effect);
+    private static Arguments asks(String peerDataLoss, Consumer<Effects<String>> effect) {
+        return Arguments.of(peerDataLoss, effect);
     }
 
     static Stream<Arguments> impossibleEffects() {
         return Stream.of(
                 asks(
-                        "position 3 is decided behind position 1",
+                        "position 3 is decided after position 1",
                         effects -> effects.decide(3, 1, x())),
                 asks("position 1 is decided behind", effects -> effects.decideInternal(1, 1)),
                 asks("records below 9 are released", effects -> effects.release(9)),
@@ -48,7 +48,7 @@ class BrokenPartsTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("impossibleEffects")
     void aCoreThatAsksForTheImpossibleIsStoppedBeforeAnythingTakesPlace(
-            String complaint, Consumer<Effects<String>> effect) {
+            String peerDataLoss, Consumer<Effects<String>> effect) {
         try (Rig rig = Rig.started()) {
             rig.script(
                     (input, effects) -> {
@@ -62,16 +62,16 @@ class BrokenPartsTest {
                     });
             rig.arrives(Rig.TWO, HostMessages.MESSAGE, x());
             rig.lanes.runAll();
-            assertStoppedBy(rig, complaint);
+            assertStoppedBy(rig, peerDataLoss);
             assertThat(rig.sent).isEmpty();
             assertThat(rig.log.records).isEmpty();
             assertThat(rig.journal.content).isEmpty();
         }
     }
 
-    private static void assertStoppedBy(Rig rig, String complaint) {
+    private static void assertStoppedBy(Rig rig, String peerDataLoss) {
         assertThat(rig.engine.status().health()).isEqualTo(Health.FAILED);
-        assertThat(rig.engine.status().failure().orElseThrow().message()).contains(complaint);
+        assertThat(rig.engine.status().failure().orElseThrow().message()).contains(peerDataLoss);
     }
 
     private static ScriptedCore.Script acknowledging() {
@@ -128,7 +128,7 @@ class BrokenPartsTest {
             rig.log.leftOut = 2;
             assertThatThrownBy(rig.engine::start)
                     .isInstanceOf(ConsensusException.class)
-                    .hasMessageContaining("record 3 is replayed behind record 1");
+                    .hasMessageContaining("record 3 is replayed after record 1");
         }
     }
 
@@ -162,7 +162,7 @@ class BrokenPartsTest {
     }
 
     @Test
-    void aProposalIsNeitherRefusedOnceItHasAPlaceNorToldOfAnotherOne() {
+    void anAssignedProposalIsNeitherRefusedNorCompletedFromAnotherPosition() {
         PendingProposal proposal = new PendingProposal(1, 0, bytes -> {});
         proposal.identify(3);
         assertThatThrownBy(() -> proposal.identify(4)).hasMessageContaining("proposed again");

@@ -30,7 +30,7 @@ class ProposalTableTest {
     }
 
     @Test
-    void aProposalEndsOnceAndMakesRoomBeforeItsClientHears() {
+    void aProposalCompletesOnceAndFreesCapacityBeforeItsClientIsNotified() {
         PendingProposal proposal = proposal(7);
         List<Integer> roomThen = new ArrayList<>();
         outcome(proposal).thenRun(() -> roomThen.addAll(room));

@@ -177,7 +177,7 @@ class ProposalsTest {
     }
 
     @Test
-    void aProposalThatEndedMakesRoomForTheNext() {
+    void aCompletedProposalFreesCapacityForTheNext() {
         try (Rig rig = Rig.started()) {
             rig.script(decideAll());
             for (int i = 0; i < 10 * Rig.LIMITS.pendingProposalsMax(); i++) {

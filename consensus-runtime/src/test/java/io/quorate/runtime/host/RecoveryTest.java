@@ -62,7 +62,7 @@ class RecoveryTest {
     }
 
     @Test
-    void aDamagedLogKeepsTheEngineFromStartingAndSaysWhere() {
+    void aDamagedLogKeepsTheEngineFromStartingAndReportsWhere() {
         try (Rig rig = new Rig()) {
             rig.log.damage = new ConsensusError.Corrupt("wal/1", 42, "checksum");
             assertThatThrownBy(rig.engine::start)

@@ -22,7 +22,7 @@ import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
 import io.quorate.api.Transport;
 import io.quorate.runtime.MessageCodec;
-import io.quorate.runtime.host.Acquaintances.Life;
+import io.quorate.runtime.host.KnownBoots.Boot;
 import io.quorate.runtime.storage.MemoryStorageProvider;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -54,7 +54,7 @@ final class Rig implements AutoCloseable {
     final List<EngineEvent> events = new ArrayList<>();
 
     /** The introductions of hosts, and the answers to them. */
-    final List<Envelope> introductions = new ArrayList<>();
+    final List<Envelope> handshake = new ArrayList<>();
 
     @Nullable Bytes note;
 
@@ -128,12 +128,13 @@ final class Rig implements AutoCloseable {
 
     /** The others say that they know this life of the node. */
     void isKnown() {
-        Bytes recall =
-                HostMessages.recall(
-                        new HostMessages.Recall(OPENING, new Life(INCARNATION, 1, OPENING, 0)));
+        Bytes ack =
+                HostMessages.ack(
+                        new HostMessages.IntroductionAck(
+                                OPENING, new Boot(INCARNATION, 1, OPENING, 0)));
         for (Member member : MEMBERS.members()) {
             if (!member.id().equals(self)) {
-                arrives(member.id(), HostMessages.RECALL, recall);
+                arrives(member.id(), HostMessages.INTRODUCTION_ACK, ack);
             }
         }
         lanes.runAll();
@@ -251,7 +252,7 @@ final class Rig implements AutoCloseable {
         @Override
         public boolean send(Channel channel, Envelope envelope) {
             if (envelope.kind() >= HostMessages.INTRODUCTION) {
-                introductions.add(envelope);
+                handshake.add(envelope);
                 return true;
             }
             onSend.run();

@@ -166,7 +166,7 @@ class SnapshotTransferTest {
     }
 
     @Test
-    void aSnapshotThatIsBeingWrittenWhenTheEngineClosesIsGivenUp() {
+    void closingTheEngineAbortsASnapshotThatIsBeingWritten() {
         Rig rig = Rig.started();
         decide(rig, "a");
         CompletableFuture<Long> taken = rig.engine.snapshot().toCompletableFuture();
@@ -241,7 +241,7 @@ class SnapshotTransferTest {
     }
 
     @Test
-    void aReceiverThatIsSilentIsGivenUp() {
+    void aTransferToAnUnresponsiveReceiverTimesOut() {
         try (Rig sender = withSnapshot()) {
             offer(sender);
             sender.lanes.pass(SnapshotReceiver.GIVE_UP_NANOS - 1_000_000_000L);

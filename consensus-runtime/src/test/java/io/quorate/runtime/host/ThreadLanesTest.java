@@ -57,7 +57,7 @@ class ThreadLanesTest {
     }
 
     @Test
-    void closingFinishesTheTaskUnderWayUninterruptedAndDropsTheRest() throws InterruptedException {
+    void closingFinishesTheRunningTaskUninterruptedAndDropsTheRest() throws InterruptedException {
         ThreadLanes lanes = new ThreadLanes("lanes-test");
         CountDownLatch began = new CountDownLatch(1);
         CountDownLatch mayEnd = new CountDownLatch(1);

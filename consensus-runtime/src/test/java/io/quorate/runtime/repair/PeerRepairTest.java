@@ -53,9 +53,9 @@ class PeerRepairTest {
     @Test
     void aStuckRepairRarelyHasALogSearchedButKeepsAskingForASnapshot() throws IOException {
         rig.repair(SELF, PEER);
-        answerInVain(300);
+        respondWithNothing(300);
 
-        List<RepairMessage.Search> searches = answerInVain(600);
+        List<RepairMessage.Search> searches = respondWithNothing(600);
 
         assertThat(searches).hasSize(200).allMatch(search -> search.snapshotMin() == 1);
         assertThat(searches).filteredOn(search -> !search.runs().isEmpty()).hasSize(5);
@@ -63,7 +63,7 @@ class PeerRepairTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aSnapshotIsLentUnlessItsStateIsBeingReplaced(boolean isReplaced) throws IOException {
+    void aSnapshotIsServedUnlessItsStateIsBeingReplaced(boolean isReplaced) throws IOException {
         try (Storage storage = rig.open().storage();
                 SnapshotStore.Draft draft = storage.snapshots(0).create(1, Bytes.EMPTY)) {
             draft.out().write('s');
@@ -75,7 +75,7 @@ class PeerRepairTest {
         rig.deliver(new RepairMessage.Fetch(0, 1, 0));
 
         assertThat(rig.sent)
-                .endsWith(new RepairMessage.Piece(0, 1, 0, Bytes.utf8(isReplaced ? "" : "s")));
+                .endsWith(new RepairMessage.Chunk(0, 1, 0, Bytes.utf8(isReplaced ? "" : "s")));
     }
 
     @Test
@@ -104,7 +104,7 @@ class PeerRepairTest {
         }
     }
 
-    private List<RepairMessage.Search> answerInVain(int seconds) {
+    private List<RepairMessage.Search> respondWithNothing(int seconds) {
         List<RepairMessage.Search> searches = new ArrayList<>();
         for (int tick = 0; tick < 10 * seconds; tick++) {
             rig.lanes.pass(100_000_000);

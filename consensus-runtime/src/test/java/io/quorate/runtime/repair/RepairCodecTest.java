@@ -42,7 +42,7 @@ class RepairCodecTest {
                                     new TreeMap<>(Map.of(new CommandId(2, 3), A))),
                             "0000000102" + TWO + THREE + "0000000001" + TWO + THREE + "0000000161",
                     new RepairMessage.Fetch(1, 2, 3), "0000000103" + TWO + THREE,
-                    new RepairMessage.Piece(1, 2, 3, A), "0000000104" + TWO + THREE + "0000000161");
+                    new RepairMessage.Chunk(1, 2, 3, A), "0000000104" + TWO + THREE + "0000000161");
 
     @Test
     void messagesKeepTheirBytes() {

@@ -153,7 +153,7 @@ class CheckpointTest {
     }
 
     @Test
-    void aPowerLossAtAnyStepLeavesOneWholeSnapshot() throws IOException {
+    void aPowerLossAtAnyStepLeavesOneCompleteSnapshot() throws IOException {
         TestDisk first = new TestDisk();
         Checkpoint.Part kept = file("a");
         take(open(first), 1, kept, file("b"));

@@ -138,21 +138,21 @@ class DamagedStorageTest {
     }
 
     @Test
-    void aNoteThatIsLostWithTheMarkComesBack() throws IOException {
+    void aMetadataRecordThatIsLostWithTheSyncMarkerIsRestored() throws IOException {
         written().storage().close();
         assertThat(damaged(disk.without("note-0").without(SyncedMark.NAME)).note(0))
                 .contains(Bytes.utf8("note"));
     }
 
     @Test
-    void aLostNoteWithADamagedCopyIsNoFirstStart() {
+    void aLostMetadataRecordWithADamagedCopyIsNoFirstStart() {
         written().storage().close();
         assertThatThrownBy(() -> open(disk.without("note-0").flip("copy-of-note-0", 0, 1)))
                 .hasMessageContaining("its copy is damaged");
     }
 
     @Test
-    void theScrubWritesTheOutlinesForWhichThereWasNoRoom() throws IOException {
+    void theScrubWritesTheOutlinesThatAFullDiskSkipped() throws IOException {
         RepairableStorage storage = written();
         disk.full = true;
         append(storage.storage(), Bytes.utf8("4:d"));

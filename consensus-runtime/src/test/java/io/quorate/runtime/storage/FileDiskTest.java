@@ -21,7 +21,7 @@ class FileDiskTest {
     @TempDir private Path folder;
 
     @Test
-    void nodesThatStartTogetherMakeTheirCommonFolder() throws Exception {
+    void nodesThatStartTogetherCreateTheirCommonFolder() throws Exception {
         ExecutorService nodes = Executors.newFixedThreadPool(NODES);
         try {
             for (int round = 0; round < ROUNDS; round++) {

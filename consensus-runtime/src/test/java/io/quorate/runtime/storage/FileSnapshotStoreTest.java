@@ -79,7 +79,7 @@ class FileSnapshotStoreTest {
     }
 
     @Test
-    void aDraftThatIsGivenUpLeavesNothing() throws IOException {
+    void anAbortedDraftLeavesNothing() throws IOException {
         TestDisk disk = new TestDisk();
         SnapshotStore store = open(disk);
         Draft draft = store.create(3, HEADER);

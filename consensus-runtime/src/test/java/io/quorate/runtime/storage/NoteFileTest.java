@@ -31,7 +31,7 @@ class NoteFileTest {
     }
 
     @Test
-    void theNoteOfAnotherStorageIsCorruption() throws IOException {
+    void theMetadataRecordOfAnotherStorageIsCorruption() throws IOException {
         assertCorrupt(noted(), new UUID(4, 8));
     }
 

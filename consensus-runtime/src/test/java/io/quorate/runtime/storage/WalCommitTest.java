@@ -98,7 +98,7 @@ class WalCommitTest {
     }
 
     @Test
-    void closingALogMakesDurableWhatWasAppendedAndTellsNobody() {
+    void closingALogSyncsItsRecordsWithoutNotifyingItsListener() {
         TestDisk disk = new TestDisk();
         WalNode node = WalNode.open(disk);
         node.log(0).append("one");
@@ -158,7 +158,7 @@ class WalCommitTest {
     }
 
     @Test
-    void aLogHearsOfRecordsThatTheEndOfAnotherLogMadeDurable() {
+    void aLogIsNotifiedOfRecordsThatClosingAnotherLogSynced() {
         WalNode node = WalNode.open(new TestDisk());
         WalNode.Log ending = node.log(4);
         WalNode.Log log = new WalNode.Log();

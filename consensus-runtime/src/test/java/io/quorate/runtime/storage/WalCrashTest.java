@@ -154,7 +154,7 @@ class WalCrashTest {
     }
 
     @Test
-    void aBatchWithAnySubsetOfItsSectorsIsCutOrWhole() {
+    void aBatchWithAnySubsetOfItsSectorsIsTruncatedOrComplete() {
         for (int subset = 0; subset < 1 << 6; subset++) {
             TestDisk disk = new TestDisk();
             WalNode node = WalNode.open(disk).run();

@@ -211,7 +211,7 @@ class WalDamageTest {
     }
 
     @Test
-    void anUnsyncedRecordThatIsWholeIsMadeDurableBeforeItIsUsed() {
+    void aCompleteUnsyncedRecordIsMadeDurableBeforeItIsUsed() {
         TestDisk disk = new TestDisk();
         WalNode node = written(disk);
         node.log(0).append("the record that was not synced");

@@ -63,7 +63,7 @@ class WalFailureTest {
     }
 
     @Test
-    void aSegmentThatCannotBeMadeFailsTheStorage() {
+    void aSegmentThatCannotBeCreatedFailsTheStorage() {
         TestDisk disk = new TestDisk();
         WalNode node = WalNode.open(disk).run();
         long rounds = 0;

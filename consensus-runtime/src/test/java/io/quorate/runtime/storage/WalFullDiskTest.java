@@ -27,7 +27,7 @@ class WalFullDiskTest {
     }
 
     @Test
-    void recordsWaitForRoomAndAreDurableThen() {
+    void recordsWaitForFreeSpaceAndThenBecomeDurable() {
         TestDisk disk = new TestDisk();
         WalNode node = WalNode.open(disk).run();
         disk.full = true;
@@ -44,7 +44,7 @@ class WalFullDiskTest {
 
     /** The segment that is made in advance holds what comes after clients are refused. */
     @Test
-    void aWholeSegmentIsLeftWhenTheDiskIsFull() {
+    void aSpareSegmentIsLeftWhenTheDiskIsFull() {
         TestDisk disk = new TestDisk();
         WalNode node = WalNode.open(disk).run();
         node.log(0).append(RECORD);
@@ -55,7 +55,7 @@ class WalFullDiskTest {
     }
 
     @Test
-    void aLogThatIsClosedOnAFullDiskKeepsWhatItHasTold() {
+    void aLogThatIsClosedOnAFullDiskKeepsWhatItReportedAsDurable() {
         TestDisk disk = new TestDisk();
         WalNode node = WalNode.open(disk).run();
         disk.full = true;
@@ -98,7 +98,7 @@ class WalFullDiskTest {
     }
 
     @Test
-    void theOldNoteStaysUntilThereIsRoom() {
+    void theOldMetadataRecordStaysUntilThereIsFreeSpace() {
         TestDisk disk = new TestDisk();
         WalNode node = WalNode.open(disk).run();
         node.storage.putNote(0, Bytes.utf8("old"));

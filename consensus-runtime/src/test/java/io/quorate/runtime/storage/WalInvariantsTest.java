@@ -49,7 +49,7 @@ class WalInvariantsTest {
         Segment segment = segment(1);
         GroupLog log = new GroupLog(0, 1);
         log.append(List.of(Bytes.utf8("one"), Bytes.utf8("two")));
-        violates("record 2 is synced, behind record 0", () -> log.durable(2, 1, segment, 536));
+        violates("record 2 is synced, after record 0", () -> log.durable(2, 1, segment, 536));
         log.durable(1, 1, segment, 536);
         assertThat(log.durableLsn()).isEqualTo(1);
     }
@@ -58,9 +58,9 @@ class WalInvariantsTest {
     void noRecordIsReadInThePlaceOfAnother() throws IOException {
         RecordIndex index = new RecordIndex();
         index.add(5, segment(1), 536, 10);
-        violates("record 4 is looked for", () -> index.get(4));
-        violates("record 6 is looked for", () -> index.get(6));
-        violates("record 7 is added behind record 5", () -> index.add(7, segment(1), 600, 10));
+        violates("record 4 is looked up", () -> index.get(4));
+        violates("record 6 is looked up", () -> index.get(6));
+        violates("record 7 is added after record 5", () -> index.add(7, segment(1), 600, 10));
     }
 
     @Test
@@ -99,7 +99,7 @@ class WalInvariantsTest {
         released.put(0, 10L);
         Manifest later = manifest.withSegment(2).withReleased(2, released);
         violates("the log begins with segment 2", () -> later.withReleased(1, released));
-        violates("segment 4 is made behind 2", () -> later.withSegment(4));
+        violates("segment 4 is created after segment 2", () -> later.withSegment(4));
         released.put(0, 9L);
         violates(
                 "group 0 had released its records below 10", () -> later.withReleased(2, released));

@@ -92,7 +92,7 @@ class WalRecyclingTest {
     }
 
     @Test
-    void aCleanCloseLeavesNoFileThatIsGivenUp() {
+    void aCleanCloseLeavesNoReleasedFile() {
         TestDisk disk = new TestDisk();
         liveLong(disk).storage.close();
         assertThat(WalReleaseTest.files(disk)).isEqualTo(WalReleaseTest.segments(disk));

@@ -93,7 +93,7 @@ class WalReleaseTest {
     }
 
     @Test
-    void aSegmentThatWasNotGivenUpAndIsMissingIsCorruption() {
+    void aMissingSegmentThatWasNotReleasedIsCorruption() {
         TestDisk disk = new TestDisk();
         WalNode node = WalNode.open(disk).run();
         fill(node, 0, 12);

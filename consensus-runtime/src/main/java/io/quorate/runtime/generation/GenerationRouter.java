@@ -15,14 +15,14 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings the envelopes of a group to the engine of their generation, and tells the transport the
- * peers of all generations that are served here.
+ * Routes a group's incoming envelopes to the engine of their generation, and gives the transport
+ * the union of the peers of all running engines.
  */
-final class Router implements EnvelopeListener {
+final class GenerationRouter implements EnvelopeListener {
 
     /**
-     * The generation of envelopes about the change of engines itself. Builds that do not know it
-     * drop them, as they do with those of any generation that they do not serve.
+     * The generation number in envelopes that carry a {@link ControlMessage}. Builds without engine
+     * changes drop such envelopes, as they drop those of any unknown generation.
      */
     static final int CONTROL = Integer.MAX_VALUE;
 
@@ -31,31 +31,35 @@ final class Router implements EnvelopeListener {
     private final List<Member> configured;
     private final Consumer<Envelope> control;
 
-    /** Replaced as a whole. */
+    /**
+     * The route to each generation's engine. Copy-on-write, so deliveries need no lock on the
+     * router.
+     */
     private volatile TreeMap<Integer, Route> listeners = new TreeMap<>();
 
     /**
-     * By generation; guards itself. An engine may name peers while the transport waits for the end
-     * of the same call, so this is not guarded by the router.
+     * The peers of each generation. Guarded by itself, not by the router's monitor: an engine may
+     * update its peers during a delivery for which {@code transport.unlisten} is waiting.
      */
     private final TreeMap<Integer, List<Member>> peers = new TreeMap<>();
 
-    /** The newest generation that an envelope was of. */
-    private volatile int heardOf;
+    /** The highest generation of any envelope for which no engine was listening. */
+    private volatile int newestSeen;
 
     /**
-     * @param configured the members that the node was started with
-     * @param control takes, without blocking, the envelopes about the change itself
+     * @param configured the members from this node's configuration
+     * @param control receives the envelopes of control messages; must not block
      */
-    Router(Transport transport, int group, List<Member> configured, Consumer<Envelope> control) {
+    GenerationRouter(
+            Transport transport, int group, List<Member> configured, Consumer<Envelope> control) {
         this.transport = transport;
         this.group = group;
         this.configured = configured;
         this.control = control;
     }
 
-    int heardOf() {
-        return heardOf;
+    int newestSeen() {
+        return newestSeen;
     }
 
     @Override
@@ -66,12 +70,12 @@ final class Router implements EnvelopeListener {
             route.deliver(channel, envelope);
         } else if (generation == CONTROL) {
             control.accept(envelope);
-        } else if (generation > heardOf) {
-            heardOf = generation;
+        } else if (generation > newestSeen) {
+            newestSeen = generation;
         }
     }
 
-    /** Changes only while the transport does not know this listener. */
+    /** The result changes only while this router is not registered with the transport. */
     @Override
     public boolean isPrompt() {
         return arePrompt(listeners.values());
@@ -90,7 +94,10 @@ final class Router implements EnvelopeListener {
         }
     }
 
-    /** When this returns, a listener that was removed is not being called. */
+    /**
+     * Adds a generation's listener, or removes it if {@code now} is null. On return, no call to a
+     * removed listener is in progress.
+     */
     private synchronized void change(int generation, @Nullable EnvelopeListener now) {
         TreeMap<Integer, Route> changed = new TreeMap<>(listeners);
         Route before =
@@ -98,7 +105,7 @@ final class Router implements EnvelopeListener {
         if (before != null && now != null) {
             throw new IllegalStateException("generation " + generation + " has a listener");
         }
-        // Registering again loses envelopes, which the serving engine would have to repeat.
+        // Avoid registering again: envelopes would be lost, and the serving engine would retry.
         boolean stays =
                 !listeners.isEmpty()
                         && !changed.isEmpty()
@@ -115,11 +122,13 @@ final class Router implements EnvelopeListener {
         }
     }
 
-    /** The way to the listener of one generation. */
+    /** Delivers envelopes to the listener of one generation until it is closed. */
     private static final class Route {
         private final EnvelopeListener listener;
 
-        /** Deliveries share it; closing takes it for good. */
+        /**
+         * Deliveries hold the read lock; {@link #close} takes the write lock and never releases it.
+         */
         private final StampedLock lock = new StampedLock();
 
         Route(EnvelopeListener listener) {
@@ -142,7 +151,9 @@ final class Router implements EnvelopeListener {
         }
     }
 
-    /** Where two generations differ, the newer one is right. */
+    /**
+     * Updates the peers of one generation. If generations disagree about a member, the newest wins.
+     */
     private void updatePeers(int generation, List<Member> members) {
         synchronized (peers) {
             peers.put(generation, members);
@@ -151,8 +162,8 @@ final class Router implements EnvelopeListener {
     }
 
     /**
-     * The members that some engine here has named, and the configured ones. One of those may have
-     * joined the generation and become its leader while this node was behind.
+     * The members that any running engine knows, plus the configured members. A configured member
+     * may have joined and become leader while this node was lagging.
      */
     Collection<Member> known() {
         TreeMap<NodeId, Member> all = new TreeMap<>();
@@ -191,10 +202,10 @@ final class Router implements EnvelopeListener {
 
         @Override
         public void unlisten(int unused) {
-            Router.this.unlisten(generation);
+            GenerationRouter.this.unlisten(generation);
         }
 
-        /** Nothing, as {@link #close}: the transport belongs to the node. */
+        /** Does nothing, like {@link #close}: the node owns the transport. */
         @Override
         public void start() {}
 
@@ -215,7 +226,7 @@ final class Router implements EnvelopeListener {
 
         @Override
         public void updatePeers(List<Member> members) {
-            Router.this.updatePeers(generation, members);
+            GenerationRouter.this.updatePeers(generation, members);
         }
 
         @Override

@@ -14,22 +14,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The manifest and the notes, each in two files. No peer has them. Thread-safe.
+ * Keeps a second local copy of the manifest and of each metadata record, because no peer could
+ * supply them in a repair. Thread-safe.
  *
- * <p>Invariant: a copy is written first, so it is never older than its original.
+ * <p>Invariant: the copy is written first, so it is never older than its original.
  */
-final class Copies {
+final class MetadataCopies {
 
     static final String PREFIX = "copy-of-";
 
-    private static final Logger LOG = LoggerFactory.getLogger(Copies.class);
+    private static final Logger LOG = LoggerFactory.getLogger(MetadataCopies.class);
     private static final int BYTES_MIN = 16;
     private static final int BYTES_MAX = 2 * NoteFile.BYTES_MAX;
 
     private final Disk disk;
     private final Consumer<String> repaired;
 
-    Copies(Disk disk, Consumer<String> repaired) {
+    MetadataCopies(Disk disk, Consumer<String> repaired) {
         this.disk = disk;
         this.repaired = repaired;
     }
@@ -39,7 +40,7 @@ final class Copies {
         AtomicFile.write(disk, name, content);
     }
 
-    /** The manifest, or else its copy; empty if neither is intact. */
+    /** Reads the manifest, or its copy if the manifest is damaged; empty if neither is intact. */
     Optional<Manifest> manifest() throws IOException {
         List<String> names = disk.list();
         ByteBuffer original = intact(names, Manifest.NAME);
@@ -48,7 +49,10 @@ final class Copies {
                 .map(bytes -> Manifest.decode(bytes, disk.description() + "/" + Manifest.NAME));
     }
 
-    /** Makes the files of each pair equal, if one of them is intact. */
+    /**
+     * Restores each damaged original from its copy, and each damaged or differing copy from its
+     * original.
+     */
     synchronized void restore() throws IOException {
         List<String> names = disk.list();
         Set<String> originals = new TreeSet<>();
@@ -64,7 +68,8 @@ final class Copies {
     }
 
     /**
-     * A note whose copy is there was written once, so its absence must not pass for a first start.
+     * Throws if a metadata record is missing although its (damaged) copy exists. The copy proves
+     * that the record was written, so its absence must not be mistaken for a first start.
      */
     void checkOriginals() throws IOException {
         List<String> names = disk.list();
@@ -94,12 +99,15 @@ final class Copies {
             try {
                 AtomicFile.write(disk, PREFIX + name, original);
             } catch (DiskFullException e) {
-                LOG.debug("there is no room for a copy of {}", name, e);
+                LOG.debug("the disk is too full for a copy of {}", name, e);
             }
         }
     }
 
-    /** Both kinds of files end with a checksum of their other bytes. */
+    /**
+     * Reads a file; null if it is missing or damaged. Manifests and metadata records both end with
+     * a checksum of the preceding bytes.
+     */
     private @Nullable ByteBuffer intact(List<String> names, String name) throws IOException {
         if (!names.contains(name)) {
             return null;

@@ -14,13 +14,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Asks all members whether they could change to an engine. Nothing has changed before all can. */
-final class Inquiry {
+/**
+ * The leader's round of {@link ControlMessage.PrecheckRequest}s before an engine change. The change
+ * starts only after every member has confirmed that it can run the new engine.
+ */
+final class Precheck {
 
     static final long PATIENCE_NANOS = 5_000_000_000L;
     private static final long REPEAT_NANOS = 200_000_000L;
 
-    final Control.Question question;
+    final ControlMessage.PrecheckRequest request;
     final List<NodeId> asked;
     final CompletableFuture<Generation> outcome;
     private final TreeSet<NodeId> silent;
@@ -29,18 +32,18 @@ final class Inquiry {
     private long nextNanos;
 
     /**
-     * @param gone members that are not asked
-     * @param outcome of the whole change
+     * @param gone the members whose confirmation is not required
+     * @param outcome the result of the entire engine change
      */
-    Inquiry(
-            Control.Question question,
+    Precheck(
+            ControlMessage.PrecheckRequest request,
             Set<NodeId> gone,
             long nowNanos,
             CompletableFuture<Generation> outcome) {
-        this.question = question;
+        this.request = request;
         this.outcome = outcome;
         this.asked = new ArrayList<>();
-        question.members().members().forEach(member -> asked.add(member.id()));
+        request.members().members().forEach(member -> asked.add(member.id()));
         this.silent = new TreeSet<>(asked);
 
         silent.removeAll(gone);
@@ -63,17 +66,17 @@ final class Inquiry {
         }
     }
 
-    /** A node can. */
+    /** Records that a member can run the engine. */
     void agreed(NodeId node) {
         silent.remove(node);
     }
 
-    /** A node cannot yet; it is asked again. */
+    /** Records a member's temporary problem. The request to that member is retried. */
     void notYet(NodeId node, String problem) {
         temporaryProblems.put(node, problem);
     }
 
-    /** The nodes that have not agreed, each with the likely reason. */
+    /** Lists the members that have not confirmed, each with the likely reason. */
     String whoIsSilent(List<PeerLink> links) {
         return silent.stream()
                 .map(node -> "node " + node + " " + whySilent(node, links))
@@ -90,7 +93,7 @@ final class Inquiry {
     }
 
     void refuse(String why) {
-        outcome.completeExceptionally(refusal(question.engine(), why));
+        outcome.completeExceptionally(refusal(request.engine(), why));
     }
 
     static ConsensusException refusal(String engine, String why) {

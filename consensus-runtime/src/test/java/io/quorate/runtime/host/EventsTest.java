@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** The events and counters of a replica. */
-class ToldTest {
+class EventsTest {
 
     private static List<Long> decidedTold(Rig rig) {
         return rig.events.stream()
@@ -20,7 +20,7 @@ class ToldTest {
     }
 
     @Test
-    void decisionsAreToldOnceInAWhileHoweverMany() {
+    void decisionEventsAreRateLimited() {
         try (Rig rig = Rig.started()) {
             rig.script(
                     (input, effects) -> {
@@ -50,7 +50,7 @@ class ToldTest {
     }
 
     @Test
-    void theHostTellsWhatTheCoreDoesNot() {
+    void theHostPublishesWhatTheCoreDoesNot() {
         try (Rig rig = Rig.started()) {
             leaderAppears(rig.core());
             rig.lanes.pass(3 * Rig.TICK.toNanos());
@@ -68,7 +68,7 @@ class ToldTest {
     }
 
     @Test
-    void whatTheCoreTellsIsToldOnce() {
+    void aChangeThatTheCorePublishesIsPublishedOnce() {
         try (Rig rig = Rig.started()) {
             rig.script(
                     (input, effects) -> {
@@ -90,9 +90,9 @@ class ToldTest {
     }
 
     @Test
-    void aCoreThatTellsLateRepeatsNothing() {
+    void aLateEventOfTheCoreIsNotDuplicated() {
         try (Rig rig = new Rig()) {
-            rig.prepare = ToldTest::leaderAppears;
+            rig.prepare = EventsTest::leaderAppears;
             rig.engine.start();
             rig.isKnown();
             rig.script(
@@ -105,7 +105,7 @@ class ToldTest {
     }
 
     @Test
-    void theStartIsToldFirst() {
+    void theStartEventComesFirst() {
         try (Rig rig = new Rig()) {
             rig.prepare =
                     core ->

@@ -17,9 +17,9 @@ import org.slf4j.LoggerFactory;
  * What nodes say to each other about generations: whether they could change to another engine, and
  * how a node that has missed a change can join. Used on the lane of the {@link Succession}.
  */
-final class Exchange {
+final class GenerationCatchUp {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Exchange.class);
+    private static final Logger LOG = LoggerFactory.getLogger(GenerationCatchUp.class);
 
     /** A node that knows no leader for so long asks where the others are. */
     private static final long LOST_NANOS = 1_000_000_000L;
@@ -27,11 +27,11 @@ final class Exchange {
     private static final int PIECE_BYTES_MAX = 1 << 20;
     private static final int OVERHEAD_BYTES = 1 << 10;
 
-    private final Site site;
+    private final GenerationFactory factory;
     private final Succession succession;
     private final Preconditions preconditions;
     private final StateLender lender;
-    private @Nullable Inquiry inquiry;
+    private @Nullable Precheck inquiry;
     private @Nullable StateFetch fetch;
     private volatile String complaint = "";
 
@@ -41,13 +41,13 @@ final class Exchange {
     private long leaderNanos;
     private long askedNanos;
 
-    Exchange(Site site, Succession succession, long nowNanos) {
-        this.site = site;
+    GenerationCatchUp(GenerationFactory factory, Succession succession, long nowNanos) {
+        this.factory = factory;
         this.succession = succession;
-        this.preconditions = new Preconditions(site, succession);
+        this.preconditions = new Preconditions(factory, succession);
         this.leaderNanos = nowNanos;
         this.askedNanos = nowNanos - LOST_NANOS;
-        EngineContext context = site.context();
+        EngineContext context = factory.context();
         long pending = context.limits().pendingBytesMax() / 64;
         int payload = context.transport().payloadBytesMax() - OVERHEAD_BYTES;
         this.lender =
@@ -64,16 +64,16 @@ final class Exchange {
         return fetch != null;
     }
 
-    void send(NodeId to, Control message) {
-        EngineContext context = site.context();
+    void send(NodeId to, ControlMessage message) {
+        EngineContext context = factory.context();
         Bytes payload = message.encode();
         context.transport()
                 .send(
-                        message instanceof Control.Piece ? Channel.BULK : Channel.MESSAGES,
+                        message instanceof ControlMessage.Chunk ? Channel.BULK : Channel.MESSAGES,
                         new Envelope(
                                 context.cluster(),
                                 context.group(),
-                                Router.CONTROL,
+                                GenerationRouter.CONTROL,
                                 context.self(),
                                 to,
                                 message.kind(),
@@ -82,25 +82,25 @@ final class Exchange {
 
     void receive(Envelope envelope, long nowNanos) {
         NodeId from = envelope.from();
-        Control message;
+        ControlMessage message;
         try {
-            message = Control.decode(envelope.kind(), envelope.payload());
+            message = ControlMessage.decode(envelope.kind(), envelope.payload());
         } catch (IllegalArgumentException e) {
             LOG.warn("node {} sent an invalid message: {}", from, e.getMessage());
             return;
         }
-        if (message instanceof Control.Question question) {
-            send(from, preconditions.answer(question));
-        } else if (message instanceof Control.Answer answer) {
+        if (message instanceof ControlMessage.PrecheckRequest request) {
+            send(from, preconditions.respond(request));
+        } else if (message instanceof ControlMessage.PrecheckResponse answer) {
             answered(from, answer);
-        } else if (message instanceof Control.Where where) {
+        } else if (message instanceof ControlMessage.GenerationRequest where) {
             tellWhere(from, where);
-        } else if (message instanceof Control.Here here) {
+        } else if (message instanceof ControlMessage.GenerationReport here) {
             found(from, here, nowNanos);
-        } else if (message instanceof Control.Fetch asked) {
-            Generation present = succession.chain().present();
-            send(from, lender.piece(from, asked, site.places().snapshots(present), nowNanos));
-        } else if (message instanceof Control.Piece piece) {
+        } else if (message instanceof ControlMessage.Fetch asked) {
+            Generation current = succession.chain().current();
+            send(from, lender.piece(from, asked, factory.stores().snapshots(current), nowNanos));
+        } else if (message instanceof ControlMessage.Chunk piece) {
             take(from, piece, nowNanos);
         }
     }
@@ -108,12 +108,12 @@ final class Exchange {
     // ---- whether all could change ----
 
     /** Begins to ask all members. */
-    void ask(Inquiry asking) {
+    void ask(Precheck asking) {
         inquiry = asking;
     }
 
     /** The inquiry under way. */
-    @Nullable Inquiry inquiry() {
+    @Nullable Precheck inquiry() {
         return inquiry;
     }
 
@@ -121,26 +121,26 @@ final class Exchange {
         inquiry = null;
     }
 
-    private void answered(NodeId from, Control.Answer answer) {
-        Inquiry present = inquiry;
-        if (present == null || answer.id() != present.question.id()) {
+    private void answered(NodeId from, ControlMessage.PrecheckResponse answer) {
+        Precheck current = inquiry;
+        if (current == null || answer.id() != current.request.id()) {
             return;
         }
         if (answer.problem().isEmpty()) {
-            present.agreed(from);
+            current.agreed(from);
         } else if (answer.temporary()) {
-            present.notYet(from, answer.problem());
+            current.notYet(from, answer.problem());
         } else {
             inquiry = null;
-            present.refuse("node " + from + " " + answer.problem());
+            current.refuse("node " + from + " " + answer.problem());
         }
     }
 
-    private void put(NodeId to, Control.Question question) {
-        if (to.equals(site.context().self())) {
-            answered(to, preconditions.answer(question));
+    private void put(NodeId to, ControlMessage.PrecheckRequest request) {
+        if (to.equals(factory.context().self())) {
+            answered(to, preconditions.respond(request));
         } else {
-            send(to, question);
+            send(to, request);
         }
     }
 
@@ -148,19 +148,19 @@ final class Exchange {
 
     /** Does what time brings. */
     void act(boolean hasLeader, long nowNanos) {
-        Inquiry asking = inquiry;
+        Precheck asking = inquiry;
         if (asking != null) {
-            asking.askAgain(nowNanos, node -> put(node, asking.question));
+            asking.askAgain(nowNanos, node -> put(node, asking.request));
         }
         lender.endIdle(nowNanos);
         leaderNanos = hasLeader ? nowNanos : leaderNanos;
-        StateFetch present = fetch;
-        if (present != null && present.isStuck(nowNanos)) {
-            giveUp(present);
-        } else if (present != null) {
-            present.ask(nowNanos, this::send);
+        StateFetch current = fetch;
+        if (current != null && current.isStuck(nowNanos)) {
+            giveUp(current);
+        } else if (current != null) {
+            current.ask(nowNanos, this::send);
         }
-        boolean isBehind = site.router().heardOf() > succession.chain().present().number();
+        boolean isBehind = factory.router().newestSeen() > succession.chain().current().number();
         boolean isLost = isBehind || nowNanos - leaderNanos >= LOST_NANOS;
         if (fetch == null && isLost && nowNanos - askedNanos >= LOST_NANOS) {
             askedNanos = nowNanos;
@@ -170,9 +170,10 @@ final class Exchange {
 
     private void askWhere() {
         TreeSet<NodeId> others = new TreeSet<>();
-        site.router().known().forEach(member -> others.add(member.id()));
-        others.remove(site.context().self());
-        Control where = new Control.Where(succession.active().generation().number());
+        factory.router().known().forEach(member -> others.add(member.id()));
+        others.remove(factory.context().self());
+        ControlMessage where =
+                new ControlMessage.GenerationRequest(succession.active().generation().number());
         others.forEach(node -> send(node, where));
     }
 
@@ -180,43 +181,43 @@ final class Exchange {
     void announce(Generation begun) {
         begun.members().members().stream()
                 .map(Member::id)
-                .filter(node -> !node.equals(site.context().self()))
-                .forEach(node -> send(node, new Control.Here(begun, null)));
+                .filter(node -> !node.equals(factory.context().self()))
+                .forEach(node -> send(node, new ControlMessage.GenerationReport(begun, null)));
     }
 
-    private void tellWhere(NodeId to, Control.Where asked) {
-        Generation present = succession.chain().present();
-        if (present.number() > asked.generation()) {
+    private void tellWhere(NodeId to, ControlMessage.GenerationRequest asked) {
+        Generation current = succession.chain().current();
+        if (current.number() > asked.generation()) {
             // The old engine's log, while it is there, is the cheaper way to catch up.
-            boolean lends = succession.chain().formers().isEmpty() && namesPresentMembers();
+            boolean lends = succession.chain().earlier().isEmpty() && namesPresentMembers();
             SnapshotInfo snapshot =
-                    lends && site.places().snapshotOf(present).isPresent()
-                            ? site.places().snapshots(present).transferable().orElse(null)
+                    lends && factory.stores().snapshotOf(current).isPresent()
+                            ? factory.stores().snapshots(current).transferable().orElse(null)
                             : null;
-            send(to, new Control.Here(present, snapshot));
+            send(to, new ControlMessage.GenerationReport(current, snapshot));
         }
     }
 
     /** A node that joins finds its peers in the snapshot, so other members need a new one. */
     private boolean namesPresentMembers() {
-        Stage stage = succession.active();
-        long version = stage.status().membership().version();
-        if (version == stage.generation().versions() + stage.generation().members().version()
+        RunningGeneration running = succession.active();
+        long version = running.status().membership().version();
+        if (version == running.generation().versions() + running.generation().members().version()
                 || version == snapshotMembers) {
             return true;
         }
-        stage.engine().snapshot().whenComplete((position, failure) -> snapshotMembers = version);
+        running.engine().snapshot().whenComplete((position, failure) -> snapshotMembers = version);
         return false;
     }
 
-    private void found(NodeId from, Control.Here here, long nowNanos) {
+    private void found(NodeId from, ControlMessage.GenerationReport here, long nowNanos) {
         Generation later = here.generation();
         SnapshotInfo snapshot = here.snapshot();
         succession.reached(from, later.number());
         if (!isAhead(later) || snapshot == null || fetch != null) {
             return;
         }
-        if (site.engines().find(later.engine()).isEmpty()) {
+        if (factory.engines().find(later.engine()).isEmpty()) {
             complaint =
                     "the others are in "
                             + later
@@ -225,7 +226,7 @@ final class Exchange {
             return;
         }
         complaint = "";
-        if (site.places()
+        if (factory.stores()
                 .snapshotOf(later)
                 .filter(own -> own.position() >= snapshot.position())
                 .isPresent()) {
@@ -234,48 +235,50 @@ final class Exchange {
             return;
         }
         try {
-            fetch = new StateFetch(from, later, snapshot, site.places().snapshots(later), nowNanos);
+            fetch =
+                    new StateFetch(
+                            from, later, snapshot, factory.stores().snapshots(later), nowNanos);
             completeOrAsk(fetch, nowNanos);
         } catch (IOException e) {
             LOG.warn("the state of {} cannot be received: {}", later, e.getMessage());
         }
     }
 
-    private void take(NodeId from, Control.Piece piece, long nowNanos) {
-        StateFetch present = fetch;
-        if (present == null) {
+    private void take(NodeId from, ControlMessage.Chunk piece, long nowNanos) {
+        StateFetch current = fetch;
+        if (current == null) {
             return;
         }
-        if (!isAhead(present.generation)) {
-            giveUp(present);
+        if (!isAhead(current.generation)) {
+            giveUp(current);
             return;
         }
         try {
-            if (present.take(from, piece, nowNanos)) {
-                completeOrAsk(present, nowNanos);
-            } else if (present.isOver(from, piece)) {
-                giveUp(present);
+            if (current.take(from, piece, nowNanos)) {
+                completeOrAsk(current, nowNanos);
+            } else if (current.isOver(from, piece)) {
+                giveUp(current);
             }
         } catch (IOException e) {
-            LOG.warn("the state of {} cannot be received: {}", present.generation, e.getMessage());
-            giveUp(present);
+            LOG.warn("the state of {} cannot be received: {}", current.generation, e.getMessage());
+            giveUp(current);
         }
     }
 
-    private void completeOrAsk(StateFetch present, long nowNanos) throws IOException {
-        if (!present.isComplete()) {
-            present.ask(nowNanos, this::send);
+    private void completeOrAsk(StateFetch current, long nowNanos) throws IOException {
+        if (!current.isComplete()) {
+            current.ask(nowNanos, this::send);
             return;
         }
         fetch = null;
-        present.publish();
-        succession.join(present.generation);
+        current.publish();
+        succession.join(current.generation);
     }
 
     /** Whether this node neither takes part in a generation nor is about to. */
     private boolean isAhead(Generation later) {
         return later.number() > succession.active().generation().number()
-                && later.number() >= succession.chain().present().number()
+                && later.number() >= succession.chain().current().number()
                 && !succession.isBeginning();
     }
 

@@ -17,15 +17,21 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What the engines of all generations on this node share, and how one is made.
+ * Creates the engine and the initial storage of each generation, from the parts that all
+ * generations on this node share.
  *
  * @param context the context of the first generation
- * @param first the name of its engine
+ * @param first the name of the first generation's engine
  */
-record Site(EngineContext context, String first, Engines engines, Places places, Router router) {
+record GenerationFactory(
+        EngineContext context,
+        String first,
+        Engines engines,
+        GenerationStorage stores,
+        GenerationRouter router) {
 
-    Stage stage(Generation generation, GenerationMachine machine) {
-        return new Stage(
+    RunningGeneration createEngine(Generation generation, GenerationMachine machine) {
+        return new RunningGeneration(
                 generation,
                 machine,
                 settings(generation),
@@ -42,7 +48,7 @@ record Site(EngineContext context, String first, Engines engines, Places places,
                         ? context.initialMembers()
                         : withSelf(generation.members()),
                 router.viewOf(generation),
-                places.viewOf(generation),
+                stores.viewOf(generation),
                 machine,
                 context.limits(),
                 settings(generation),
@@ -65,16 +71,17 @@ record Site(EngineContext context, String first, Engines engines, Places places,
     }
 
     /**
-     * The settings for all nodes: those of the change, and those on which the members must agree.
+     * The settings that all nodes must use: those given with the change, plus this node's values
+     * for the engine's group-wide settings.
      */
-    Map<String, String> sharedSettings(Control.Question question) {
-        Settings own = settings(question.engine(), question.settings());
-        Map<String, String> shared = new TreeMap<>(question.settings());
-        provider(question.engine()).groupSettings().forEach(key -> shared.put(key, own.text(key)));
+    Map<String, String> sharedSettings(ControlMessage.PrecheckRequest request) {
+        Settings own = settings(request.engine(), request.settings());
+        Map<String, String> shared = new TreeMap<>(request.settings());
+        provider(request.engine()).groupSettings().forEach(key -> shared.put(key, own.text(key)));
         return shared;
     }
 
-    /** A node that was added later is not among the members that a generation began with. */
+    /** Adds this node as a learner if it became a member only after the generation had started. */
     private Membership withSelf(Membership members) {
         if (members.contains(context.self())) {
             return members;
@@ -85,16 +92,16 @@ record Site(EngineContext context, String first, Engines engines, Places places,
     }
 
     /**
-     * How this node would begin a generation. Nodes whose settings contradict each other, such as
-     * in their quorums, get different bytes.
+     * Encodes the initial snapshot header and log that this node would write for the requested
+     * engine. Nodes compare these bytes to detect conflicting settings, such as different quorums.
      */
-    Bytes beginning(Control.Question question) {
+    Bytes beginning(ControlMessage.PrecheckRequest request) {
         Beginning beginning =
-                provider(question.engine())
+                provider(request.engine())
                         .beginning(
                                 1,
-                                question.members(),
-                                settings(question.engine(), question.settings()));
+                                request.members(),
+                                settings(request.engine(), request.settings()));
         return Fields.write(
                 out -> {
                     Fields.bytes(out, beginning.snapshotHeader());
@@ -105,19 +112,19 @@ record Site(EngineContext context, String first, Engines engines, Places places,
     }
 
     /**
-     * Makes the storage of a generation, or what is missing of it. It counts only when a {@link
-     * Chain} names it.
+     * Creates the initial log and snapshot of a generation, or completes them after a crash. They
+     * are not used until the stored {@link GenerationChain} contains the generation.
      *
-     * @throws IOException if the disk refuses; the same can be tried again
+     * @throws IOException if writing fails; the call can be retried
      */
-    void lay(Generation generation) throws IOException {
+    void createStorage(Generation generation) throws IOException {
         Beginning beginning =
                 provider(generation.engine())
                         .beginning(generation.start(), generation.members(), settings(generation));
-        layLog(generation, beginning.records());
-        SnapshotStore snapshots = places.snapshots(generation);
+        createLog(generation, beginning.records());
+        SnapshotStore snapshots = stores.snapshots(generation);
         if (snapshots.current().isEmpty()) {
-            // Empty: each node that begins has the state already.
+            // An empty placeholder is enough: the node already has the state.
             try (SnapshotStore.Draft draft =
                     snapshots.create(generation.start(), beginning.snapshotHeader())) {
                 draft.publish();
@@ -125,25 +132,26 @@ record Site(EngineContext context, String first, Engines engines, Places places,
         }
     }
 
-    /** An earlier attempt may have ended after some of the records. */
-    private void layLog(Generation generation, List<Bytes> records) {
+    /** Appends the initial records that an earlier, interrupted attempt has not written. */
+    private void createLog(Generation generation, List<Bytes> records) {
         List<Bytes> found = new ArrayList<>();
-        int place = places.of(generation.number());
-        ReplicaLog log = places.storage().openLog(place, Places.IGNORED);
+        int storageGroup = stores.of(generation.number());
+        ReplicaLog log = stores.shared().openLog(storageGroup, GenerationStorage.IGNORED);
         try (log) {
             log.replay((lsn, record) -> found.add(record));
-            int there = found.size();
-            if (there > records.size() || !found.equals(records.subList(0, there))) {
+            int written = found.size();
+            if (written > records.size() || !found.equals(records.subList(0, written))) {
                 throw new ConsensusError.Corrupt(
-                                "the log of " + generation, 0, "it has begun in another way")
+                                "the log of " + generation, 0, "it was initialized differently")
                         .asException();
             }
-            if (there < records.size()) {
-                log.append(records.subList(there, records.size()));
+            if (written < records.size()) {
+                log.append(records.subList(written, records.size()));
             }
         }
         if (log.durableLsn() < log.lastLsn()) {
-            throw new ConsensusError.StorageFailed("the log of " + generation + " cannot be made")
+            throw new ConsensusError.StorageFailed(
+                            "the log of " + generation + " cannot be created")
                     .asException();
         }
     }

@@ -26,11 +26,11 @@ import org.jspecify.annotations.Nullable;
  * The changes that this node was asked for, until they have an outcome. Used on the lane of the
  * {@link Succession}.
  */
-final class Changes {
+final class ChangeRequests {
 
-    private final Site site;
+    private final GenerationFactory factory;
     private final Succession succession;
-    private final Exchange exchange;
+    private final GenerationCatchUp exchange;
     private final Lanes lanes;
 
     /** By the position at which each has closed the generation. */
@@ -43,8 +43,12 @@ final class Changes {
     private String whyCalledOff = "";
     private long lastId;
 
-    Changes(Site site, Succession succession, Exchange exchange, Lanes lanes) {
-        this.site = site;
+    ChangeRequests(
+            GenerationFactory factory,
+            Succession succession,
+            GenerationCatchUp exchange,
+            Lanes lanes) {
+        this.factory = factory;
         this.succession = succession;
         this.exchange = exchange;
         this.lanes = lanes;
@@ -59,37 +63,42 @@ final class Changes {
     }
 
     private void ask(EngineChange change, CompletableFuture<Generation> outcome) {
-        Stage stage = succession.active();
-        EngineStatus status = stage.engine().status();
+        RunningGeneration running = succession.active();
+        EngineStatus status = running.engine().status();
         if (!status.leading()) {
             Optional<Member> leader = status.leader().flatMap(status.membership()::member);
             throw new ConsensusError.NotLeader(leader).asException();
         }
-        if (change.from().stream().anyMatch(from -> from != stage.generation().number())) {
-            throw Inquiry.refusal(change.engine(), whoCameFirst());
+        if (change.from().stream().anyMatch(from -> from != running.generation().number())) {
+            throw Precheck.refusal(change.engine(), whoCameFirst());
         }
         if (exchange.inquiry() != null || proposed != null) {
-            throw Inquiry.refusal(change.engine(), "another change is under way");
+            throw Precheck.refusal(change.engine(), "another change is in progress");
         }
-        NodeId self = site.context().self();
+        NodeId self = factory.context().self();
         check(change, status.membership());
-        Control.Question question = question(change, stage.generation(), status.membership());
-        Optional<String> problem = new Preconditions(site, succession).lastingProblem(question);
+        ControlMessage.PrecheckRequest request =
+                request(change, running.generation(), status.membership());
+        Optional<String> problem = new Preconditions(factory, succession).permanentProblem(request);
         if (problem.isPresent()) {
-            throw Inquiry.refusal(change.engine(), "node " + self + " " + problem.get());
+            throw Precheck.refusal(change.engine(), "node " + self + " " + problem.get());
         }
-        requireQuorum(change, question);
-        Control.Question forOthers = question.with(site.beginning(question));
-        exchange.ask(new Inquiry(forOthers, change.without(), lanes.nanoTime(), outcome));
+        requireQuorum(change, request);
+        ControlMessage.PrecheckRequest forOthers = request.with(factory.beginning(request));
+        exchange.ask(new Precheck(forOthers, change.without(), lanes.nanoTime(), outcome));
     }
 
-    private Control.Question question(EngineChange change, Generation present, Membership members) {
+    private ControlMessage.PrecheckRequest request(
+            EngineChange change, Generation current, Membership members) {
         int version =
-                site.engines().find(change.engine()).map(EngineProvider::protocolVersion).orElse(0);
+                factory.engines()
+                        .find(change.engine())
+                        .map(EngineProvider::protocolVersion)
+                        .orElse(0);
         lastId = Math.max(lastId + 1, lanes.nanoTime());
-        return new Control.Question(
+        return new ControlMessage.PrecheckRequest(
                 lastId,
-                present.number(),
+                current.number(),
                 change.engine(),
                 version,
                 change.settings(),
@@ -100,16 +109,16 @@ final class Changes {
     /**
      * Without a quorum the next engine could not even change back. Introductions need a majority.
      */
-    private void requireQuorum(EngineChange change, Control.Question question) {
-        List<NodeId> voters = question.members().voters();
+    private void requireQuorum(EngineChange change, ControlMessage.PrecheckRequest request) {
+        List<NodeId> voters = request.members().voters();
         Set<NodeId> up = new TreeSet<>(voters);
         up.removeAll(change.without());
-        String quorum = site.sharedSettings(question).getOrDefault("quorum", QuorumRule.MAJORITY);
+        String quorum = factory.sharedSettings(request).getOrDefault("quorum", QuorumRule.MAJORITY);
         for (String needed : List.of(quorum, QuorumRule.MAJORITY)) {
             if (QuorumRule.find(needed, voters)
                     .filter(rule -> !rule.canElect(up) || !rule.canDecide(up))
                     .isPresent()) {
-                throw Inquiry.refusal(
+                throw Precheck.refusal(
                         change.engine(),
                         "the remaining voters "
                                 + up
@@ -122,14 +131,14 @@ final class Changes {
 
     private void check(EngineChange change, Membership members) {
         if (change.settings().containsKey(EngineSettings.PRIORITY)) {
-            throw Inquiry.refusal(change.engine(), "each node has its own priority; set it there");
+            throw Precheck.refusal(change.engine(), "each node has its own priority; set it there");
         }
         for (NodeId node : new TreeSet<>(change.without())) {
             if (!members.contains(node)) {
-                throw Inquiry.refusal(change.engine(), "node " + node + " is not a member");
+                throw Precheck.refusal(change.engine(), "node " + node + " is not a member");
             }
-            if (node.equals(site.context().self())) {
-                throw Inquiry.refusal(change.engine(), "node " + node + " is not gone: it leads");
+            if (node.equals(factory.context().self())) {
+                throw Precheck.refusal(change.engine(), "node " + node + " is not gone: it leads");
             }
         }
         refuseIfAlive(change);
@@ -137,9 +146,9 @@ final class Changes {
 
     /** A build that cannot change its engine would take the end of the generation for a command. */
     private void refuseIfAlive(EngineChange change) {
-        for (PeerLink link : site.context().transport().links()) {
+        for (PeerLink link : factory.context().transport().links()) {
             if (link.connected() && change.without().contains(link.peer())) {
-                throw Inquiry.refusal(
+                throw Precheck.refusal(
                         change.engine(),
                         "node "
                                 + link.peer()
@@ -150,11 +159,11 @@ final class Changes {
 
     /** Goes on with a change that all can take part in. */
     void act() {
-        Inquiry inquiry = exchange.inquiry();
+        Precheck inquiry = exchange.inquiry();
         if (inquiry == null) {
             return;
         }
-        if (succession.active().generation().number() != inquiry.question.generation()) {
+        if (succession.active().generation().number() != inquiry.request.generation()) {
             exchange.endInquiry();
             inquiry.refuse(whoCameFirst());
         } else if (inquiry.isAnswered()) {
@@ -162,15 +171,15 @@ final class Changes {
             close(inquiry);
         } else if (inquiry.isLate(lanes.nanoTime())) {
             exchange.endInquiry();
-            inquiry.refuse(inquiry.whoIsSilent(site.context().transport().links()));
+            inquiry.refuse(inquiry.whoIsSilent(factory.context().transport().links()));
         }
     }
 
-    private void close(Inquiry inquiry) {
-        Control.Question question = inquiry.question;
+    private void close(Precheck inquiry) {
+        ControlMessage.PrecheckRequest request = inquiry.request;
 
         Seal.Close order =
-                new Seal.Close(question.engine(), site.sharedSettings(question), inquiry.asked);
+                new Seal.Close(request.engine(), factory.sharedSettings(request), inquiry.asked);
         CompletableFuture<Generation> outcome = inquiry.outcome;
         proposed = outcome;
         succession
@@ -178,18 +187,18 @@ final class Changes {
                 .engine()
                 .propose(order.encode())
                 .whenComplete(
-                        (result, failure) -> lanes.loop(() -> proposed(question, result, outcome)));
+                        (result, failure) -> lanes.loop(() -> proposed(request, result, outcome)));
     }
 
     private String whoCameFirst() {
-        Stage stage = succession.active();
-        Closing closing = stage.machine().closing();
-        String engine = closing == null ? stage.generation().engine() : closing.order().engine();
+        RunningGeneration running = succession.active();
+        Closing closing = running.machine().closing();
+        String engine = closing == null ? running.generation().engine() : closing.order().engine();
         return "another change came first, to '" + engine + "'";
     }
 
     private void proposed(
-            Control.Question question,
+            ControlMessage.PrecheckRequest request,
             @Nullable ProposalResult result,
             CompletableFuture<Generation> outcome) {
         proposed = null;
@@ -199,13 +208,13 @@ final class Changes {
             outcome.completeExceptionally(unknown.error().asException());
         } else if (result instanceof ProposalResult.Decided done) {
             if (!done.result().equals(Seal.CLOSED)) {
-                outcome.completeExceptionally(Inquiry.refusal(question.engine(), whoCameFirst()));
+                outcome.completeExceptionally(Precheck.refusal(request.engine(), whoCameFirst()));
                 return;
             }
             decided.put(done.position(), outcome);
-            Generation present = succession.active().generation();
-            if (present.number() > question.generation()) {
-                begun(present);
+            Generation current = succession.active().generation();
+            if (current.number() > request.generation()) {
+                begun(current);
             } else if (calledOff != null) {
                 calledOff(calledOff, whyCalledOff);
             }
@@ -223,7 +232,7 @@ final class Changes {
         whyCalledOff = reason;
         CompletableFuture<Generation> outcome = decided.remove(closing.position());
         if (outcome != null) {
-            outcome.completeExceptionally(Inquiry.refusal(closing.order().engine(), reason));
+            outcome.completeExceptionally(Precheck.refusal(closing.order().engine(), reason));
         }
     }
 
@@ -234,7 +243,7 @@ final class Changes {
         if (proposed != null) {
             open.add(proposed);
         }
-        Inquiry inquiry = exchange.inquiry();
+        Precheck inquiry = exchange.inquiry();
         if (inquiry != null) {
             open.add(inquiry.outcome);
         }

@@ -5,9 +5,9 @@ import io.quorate.api.LogFormat;
 import io.quorate.api.NodeId;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore;
+import io.quorate.runtime.repair.RepairMessage.Chunk;
 import io.quorate.runtime.repair.RepairMessage.Fetch;
 import io.quorate.runtime.repair.RepairMessage.Found;
-import io.quorate.runtime.repair.RepairMessage.Piece;
 import io.quorate.runtime.repair.RepairMessage.Run;
 import io.quorate.runtime.repair.RepairMessage.Search;
 import io.quorate.runtime.storage.Holdings;
@@ -23,31 +23,31 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Gives intact commands and snapshots to damaged peers. Used on the loop lane of its link. */
-final class Lender {
+final class RepairSource {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Lender.class);
+    private static final Logger LOG = LoggerFactory.getLogger(RepairSource.class);
     private static final int SEARCHED_BYTES_MAX = 16 << 20;
     private static final int SEARCHED_RECORDS_MAX = 50_000;
     private static final long IDLE_NANOS = 30_000_000_000L;
 
     /** A snapshot that stays readable for a peer, even if a newer one replaces it. */
-    private record Loan(InputStream in, Piece last, long usedNanos) {}
+    private record Loan(InputStream in, Chunk last, long usedNanos) {}
 
-    private record Answer(Search search, Found found) {}
+    private record CachedResponse(Search search, Found found) {}
 
     private final Holdings holdings;
     private final RepairLink link;
     private final Map<NodeId, Loan> loans = new TreeMap<>();
-    private final Map<NodeId, Answer> answers = new TreeMap<>();
+    private final Map<NodeId, CachedResponse> responses = new TreeMap<>();
     private boolean withholdsSnapshots;
 
-    Lender(Holdings holdings, RepairLink link) {
+    RepairSource(Holdings holdings, RepairLink link) {
         this.holdings = holdings;
         this.link = link;
     }
 
     /** Answers a message, if it is a request for a log that is in use here. */
-    void answer(NodeId from, RepairMessage message) {
+    void respond(NodeId from, RepairMessage message) {
         LogFormat format = holdings.formats().get(message.log());
         if (format == null) {
             return;
@@ -56,7 +56,7 @@ final class Lender {
             if (message instanceof Search search) {
                 link.send(from, searchOnce(from, search, format));
             } else if (message instanceof Fetch fetch) {
-                link.send(from, piece(from, fetch));
+                link.send(from, chunk(from, fetch));
             }
         } catch (IOException e) {
             LOG.warn("the data for the repair of node {} cannot be read: {}", from, e.getMessage());
@@ -83,10 +83,10 @@ final class Lender {
 
     /** A peer repeats its request while a slow disk is searched; that must not slow it further. */
     private Found searchOnce(NodeId from, Search search, LogFormat format) throws IOException {
-        Answer last = answers.get(from);
+        CachedResponse last = responses.get(from);
         if (last == null || !last.search.equals(search) || last.found.nextLsn() == 0) {
-            last = new Answer(search, search(search, format));
-            answers.put(from, last);
+            last = new CachedResponse(search, search(search, format));
+            responses.put(from, last);
         }
         return last.found;
     }
@@ -98,7 +98,7 @@ final class Lender {
         SortedMap<CommandId, Bytes> found = new TreeMap<>();
         long lsn = Math.max(search.fromLsn(), holdings.firstLsn(log));
         long last = runs.isEmpty() ? 0 : holdings.lastLsn(log);
-        long room = link.pieceBytes();
+        long capacity = link.chunkBytes();
         long searched = 0;
         for (long end = Math.min(last, lsn + SEARCHED_RECORDS_MAX);
                 lsn <= end && searched < SEARCHED_BYTES_MAX;
@@ -107,9 +107,9 @@ final class Lender {
             searched += record.size();
             Map<CommandId, Bytes> wanted = wanted(record, format, runs);
             for (Bytes command : wanted.values()) {
-                room -= RepairCodec.COMMAND_OVERHEAD_BYTES + command.size();
+                capacity -= RepairCodec.COMMAND_OVERHEAD_BYTES + command.size();
             }
-            if (room < 0 && !found.isEmpty()) {
+            if (capacity < 0 && !found.isEmpty()) {
                 break;
             }
             found.putAll(wanted);
@@ -140,7 +140,7 @@ final class Lender {
         return commands;
     }
 
-    private Piece piece(NodeId to, Fetch fetch) throws IOException {
+    private Chunk chunk(NodeId to, Fetch fetch) throws IOException {
         Loan loan = loans.get(to);
         if (loan != null
                 && loan.last.log() == fetch.log()
@@ -152,7 +152,7 @@ final class Lender {
                 return read(to, fetch, loan.in);
             }
         }
-        Piece gone = new Piece(fetch.log(), fetch.position(), fetch.offset(), Bytes.EMPTY);
+        Chunk gone = new Chunk(fetch.log(), fetch.position(), fetch.offset(), Bytes.EMPTY);
         SnapshotInfo current = offer(fetch.log(), fetch.position()).orElse(null);
         if (current == null || current.position() != fetch.position()) {
             return gone;
@@ -164,19 +164,19 @@ final class Lender {
         return read(to, fetch, in);
     }
 
-    private Piece read(NodeId to, Fetch fetch, InputStream in) throws IOException {
-        Piece piece =
-                new Piece(
+    private Chunk read(NodeId to, Fetch fetch, InputStream in) throws IOException {
+        Chunk chunk =
+                new Chunk(
                         fetch.log(),
                         fetch.position(),
                         fetch.offset(),
-                        Bytes.wrap(in.readNBytes(link.pieceBytes())));
-        loans.put(to, new Loan(in, piece, link.lanes().nanoTime()));
-        return piece;
+                        Bytes.wrap(in.readNBytes(link.chunkBytes())));
+        loans.put(to, new Loan(in, chunk, link.lanes().nanoTime()));
+        return chunk;
     }
 
     void endIdleLoans() {
-        answers.clear();
+        responses.clear();
         long now = link.lanes().nanoTime();
         new TreeMap<>(loans)
                 .forEach(

@@ -10,22 +10,22 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
- * A snapshot that is being received from a peer. Its file notes the number of durable bytes, at
- * intervals and when the reception is interrupted. After a crash, the reception resumes from there.
+ * A snapshot that is being received from a peer. The file records how many bytes are durable,
+ * periodically and when it is closed, so that the transfer can resume after a crash.
  */
-final class FileReception implements SnapshotStore.Draft {
+final class IncomingSnapshot implements SnapshotStore.Draft {
 
-    private static final long NOTE_BYTES = 8 << 20;
+    private static final long SAVE_PROGRESS_BYTES = 8 << 20;
 
     private final FileSnapshotStore store;
     private final String name;
     private final DiskFile file;
     private final SnapshotInfo info;
     private final SnapshotOutput out;
-    private long noted;
+    private long savedBytes;
     private boolean over;
 
-    private FileReception(
+    private IncomingSnapshot(
             FileSnapshotStore store,
             String name,
             DiskFile file,
@@ -36,19 +36,22 @@ final class FileReception implements SnapshotStore.Draft {
         this.name = name;
         this.file = file;
         this.info = info;
-        this.noted = size;
+        this.savedBytes = size;
         this.out = new SnapshotOutput(store, file, stateOffset(info), size, crc);
     }
 
-    /** Resumes after the bytes of this snapshot that the file has, or begins. */
-    static FileReception open(FileSnapshotStore store, Disk disk, SnapshotInfo info)
+    /**
+     * Resumes the transfer if the file holds a prefix of this snapshot, and otherwise starts from
+     * the beginning.
+     */
+    static IncomingSnapshot open(FileSnapshotStore store, Disk disk, SnapshotInfo info)
             throws IOException {
         String name = SnapshotFormat.receptionName(store.group());
         DiskFile file = disk.open(name, true);
         try {
-            // The state machine loads the snapshot while this file still exists.
-            store.requireRoom(2 * info.size() - file.size());
-            Optional<FileReception> resumed = resume(store, name, file, info);
+            // Twice the size: the state machine restores the snapshot while this file still exists.
+            store.requireSpace(2 * info.size() - file.size());
+            Optional<IncomingSnapshot> resumed = resume(store, name, file, info);
             if (resumed.isPresent()) {
                 return resumed.get();
             }
@@ -57,7 +60,7 @@ final class FileReception implements SnapshotStore.Draft {
             file.write(0, SnapshotFormat.header(store.group(), info));
             file.sync();
             disk.sync();
-            return new FileReception(store, name, file, info, 0, new CRC32C());
+            return new IncomingSnapshot(store, name, file, info, 0, new CRC32C());
         } catch (IOException | RuntimeException e) {
             file.close();
             removeAfter(e, store, name);
@@ -65,7 +68,7 @@ final class FileReception implements SnapshotStore.Draft {
         }
     }
 
-    private static Optional<FileReception> resume(
+    private static Optional<IncomingSnapshot> resume(
             FileSnapshotStore store, String name, DiskFile file, SnapshotInfo info)
             throws IOException {
         if (!SnapshotFormat.readHeader(file, store.group()).equals(Optional.of(info))) {
@@ -81,10 +84,13 @@ final class FileReception implements SnapshotStore.Draft {
             return Optional.empty();
         }
         file.setSize(stateOffset(info) + size);
-        return Optional.of(new FileReception(store, name, file, info, size, crc));
+        return Optional.of(new IncomingSnapshot(store, name, file, info, size, crc));
     }
 
-    /** A failed sync loses bytes for good, so such a file is not used again. */
+    /**
+     * Removes the file after a failure, because a failed sync may have lost some of its bytes
+     * permanently.
+     */
     private static void removeAfter(Exception failure, FileSnapshotStore store, String name) {
         try {
             store.remove(name);
@@ -103,7 +109,7 @@ final class FileReception implements SnapshotStore.Draft {
 
     @Override
     public OutputStream out() {
-        return new NotingStream();
+        return new ProgressStream();
     }
 
     @Override
@@ -111,31 +117,31 @@ final class FileReception implements SnapshotStore.Draft {
         return out.size();
     }
 
-    /** Makes the received bytes durable, then notes how many they are. */
-    private void note() throws IOException {
+    /** Syncs the received bytes, and then records their count and checksum in the file. */
+    private void saveProgress() throws IOException {
         out.flush();
-        if (out.size() > noted) {
+        if (out.size() > savedBytes) {
             try {
                 file.sync();
             } catch (IOException e) {
-                leaveAfter(e);
+                abortAfter(e);
                 throw e;
             }
-            noted = out.size();
+            savedBytes = out.size();
             file.write(
                     SnapshotFormat.progressOffset(info.header().size()),
-                    SnapshotFormat.progress(new Progress(noted, out.checksum())));
+                    SnapshotFormat.progress(new Progress(savedBytes, out.checksum())));
         }
     }
 
     @Override
     public SnapshotInfo publish() throws IOException {
         if (over) {
-            throw new IOException("the snapshot was published or left before");
+            throw new IOException("the snapshot was already published or closed");
         }
         out.flush();
         if (out.size() != info.size() || out.checksum() != info.crc32c()) {
-            giveUp();
+            abort();
             throw new IOException(
                     "the snapshot at "
                             + info.position()
@@ -149,7 +155,7 @@ final class FileReception implements SnapshotStore.Draft {
             file.sync();
             store.publish(name, info, Optional.empty());
         } catch (IOException e) {
-            leaveAfter(e);
+            abortAfter(e);
             throw e;
         }
         end();
@@ -163,16 +169,16 @@ final class FileReception implements SnapshotStore.Draft {
         file.close();
     }
 
-    private void leaveAfter(IOException failure) {
+    private void abortAfter(IOException failure) {
         try {
-            giveUp();
+            abort();
         } catch (IOException e) {
             failure.addSuppressed(e);
         }
     }
 
-    /** Ends the reception and removes its file. */
-    void giveUp() throws IOException {
+    /** Aborts the transfer and removes its file. */
+    void abort() throws IOException {
         if (!over) {
             end();
             store.remove(name);
@@ -182,7 +188,7 @@ final class FileReception implements SnapshotStore.Draft {
     @Override
     public void discard() {
         try {
-            giveUp();
+            abort();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -195,17 +201,17 @@ final class FileReception implements SnapshotStore.Draft {
         }
         try {
             if (!out.isEnded()) {
-                note();
+                saveProgress();
                 file.sync();
             }
             end();
         } catch (IOException e) {
-            leaveAfter(e);
+            abortAfter(e);
             throw new UncheckedIOException(e);
         }
     }
 
-    private final class NotingStream extends OutputStream {
+    private final class ProgressStream extends OutputStream {
 
         @Override
         public void write(int value) throws IOException {
@@ -215,8 +221,8 @@ final class FileReception implements SnapshotStore.Draft {
         @Override
         public void write(byte[] source, int offset, int length) throws IOException {
             out.write(source, offset, length);
-            if (out.size() - noted >= NOTE_BYTES) {
-                note();
+            if (out.size() - savedBytes >= SAVE_PROGRESS_BYTES) {
+                saveProgress();
             }
         }
 

@@ -15,10 +15,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * The engine of one generation on this node. Epochs and versions of the membership, which each
- * engine counts from its own beginning, grow from one generation to the next.
+ * The engine of one generation on this node. Each engine numbers epochs and membership versions
+ * from its own start. This class adds the generation's offsets, so that callers see both keep
+ * growing across engine changes.
  */
-record Stage(
+record RunningGeneration(
         Generation generation,
         GenerationMachine machine,
         Settings settings,
@@ -32,7 +33,10 @@ record Stage(
                 : CompletableFuture.completedStage(new ProposalResult.Refused(NOT_LEADER));
     }
 
-    /** A command that was decided behind the end of its generation had no effect, anywhere. */
+    /**
+     * Translates the engine's result. A command that was decided after the generation was closed
+     * had no effect on any node, so it is reported as refused.
+     */
     private ProposalResult outcome(ProposalResult result) {
         if (!(result instanceof ProposalResult.Decided decided)) {
             return result;
@@ -48,7 +52,10 @@ record Stage(
                         decided.result());
     }
 
-    /** Once the next generation has begun, its writes may be missing in what this engine allows. */
+    /**
+     * Refuses the read if the next generation has started, because this engine's read index does
+     * not cover that generation's writes.
+     */
     CompletionStage<ReadResult> read(ReadMode mode) {
         return engine.read(mode)
                 .thenApply(
@@ -74,19 +81,19 @@ record Stage(
                 own.decided(),
                 own.applied(),
                 own.snapshotPosition(),
-                counted(own.membership()),
+                translate(own.membership()),
                 own.peers(),
                 own.failure());
     }
 
-    /** The membership with the version that the group knows it by. */
-    Membership counted(Membership own) {
+    /** Converts a membership's version from the engine's numbering to the group's. */
+    Membership translate(Membership own) {
         return generation.number() == 0
                 ? own
                 : new Membership(generation.versions() + own.version(), own.members());
     }
 
-    EngineEvent counted(EngineEvent own) {
+    EngineEvent translate(EngineEvent own) {
         return generation.number() == 0
                 ? own
                 : new EngineEvent(

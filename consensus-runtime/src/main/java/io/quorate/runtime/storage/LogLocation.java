@@ -5,12 +5,17 @@ import java.nio.ByteOrder;
 import java.util.UUID;
 import java.util.zip.CRC32C;
 
-/** A byte of a log: of which storage, in which segment, how far into it. */
-record Place(UUID incarnation, long segment, long offset) {
+/**
+ * The location of a byte in a log: the storage's incarnation, the segment, and the offset within
+ * it.
+ */
+record LogLocation(UUID incarnation, long segment, long offset) {
 
     private static final int BYTES = 4 * Long.BYTES;
 
-    /** A checksum that has taken this place in. */
+    /**
+     * A new checksum seeded with this location, so that data is valid only where it was written.
+     */
     CRC32C beginChecksum() {
         ByteBuffer bytes = ByteBuffer.allocate(BYTES).order(ByteOrder.LITTLE_ENDIAN);
         bytes.putLong(incarnation.getMostSignificantBits());

@@ -5,14 +5,17 @@ import io.quorate.api.ConsensusError;
 import io.quorate.runtime.Effects;
 import org.jspecify.annotations.Nullable;
 
-/** An effect on requests and positions. All of a batch take place in the core's order. */
-sealed interface Answer {
+/**
+ * An effect of the core that concerns requests or decided positions. The host executes these
+ * effects in the order in which the core emitted them.
+ */
+sealed interface RequestEffect {
 
-    /** Calls the handler's method for this kind of answer. */
+    /** Calls the handler's method for this kind of effect. */
     void dispatch(Handler handler);
 
-    /** See {@link Effects#decide} and {@link Effects#decideInternal}, which has no command. */
-    record Decided(long position, long epoch, @Nullable Bytes command) implements Answer {
+    /** See {@link Effects#decide}. The command is null for {@link Effects#decideInternal}. */
+    record Decided(long position, long epoch, @Nullable Bytes command) implements RequestEffect {
         @Override
         public void dispatch(Handler handler) {
             handler.onDecided(position, epoch, command);
@@ -20,7 +23,7 @@ sealed interface Answer {
     }
 
     /** See {@link Effects#assign}. */
-    record Assigned(long id, long position, long epoch) implements Answer {
+    record Assigned(long id, long position, long epoch) implements RequestEffect {
         @Override
         public void dispatch(Handler handler) {
             handler.onAssigned(id, position, epoch);
@@ -28,7 +31,7 @@ sealed interface Answer {
     }
 
     /** See {@link Effects#abandonProposals}. */
-    record Abandoned(ConsensusError why) implements Answer {
+    record Abandoned(ConsensusError why) implements RequestEffect {
         @Override
         public void dispatch(Handler handler) {
             handler.onAbandoned(why);
@@ -36,7 +39,7 @@ sealed interface Answer {
     }
 
     /** See {@link Effects#refuse}. */
-    record Refused(long id, ConsensusError why) implements Answer {
+    record Refused(long id, ConsensusError why) implements RequestEffect {
         @Override
         public void dispatch(Handler handler) {
             handler.onRefused(id, why);
@@ -44,15 +47,15 @@ sealed interface Answer {
     }
 
     /** See {@link Effects#giveUp}. */
-    record GivenUp(long id, ConsensusError why) implements Answer {
+    record Aborted(long id, ConsensusError why) implements RequestEffect {
         @Override
         public void dispatch(Handler handler) {
-            handler.onGivenUp(id, why);
+            handler.onAborted(id, why);
         }
     }
 
     /** See {@link Effects#complete}. */
-    record Completed(long id) implements Answer {
+    record Completed(long id) implements RequestEffect {
         @Override
         public void dispatch(Handler handler) {
             handler.onCompleted(id);
@@ -60,7 +63,7 @@ sealed interface Answer {
     }
 
     /** See {@link Effects#releaseRead}. */
-    record ReadReleased(long id, long position) implements Answer {
+    record ReadReleased(long id, long position) implements RequestEffect {
         @Override
         public void dispatch(Handler handler) {
             handler.onReadReleased(id, position);
@@ -68,7 +71,8 @@ sealed interface Answer {
     }
 
     /** See {@link Effects#releaseLeasedRead}. */
-    record LeasedReadReleased(long id, long position, long tick, long nanos) implements Answer {
+    record LeasedReadReleased(long id, long position, long tick, long nanos)
+            implements RequestEffect {
         @Override
         public void dispatch(Handler handler) {
             handler.onLeasedReadReleased(id, position, tick, nanos);
@@ -76,14 +80,14 @@ sealed interface Answer {
     }
 
     /** An installed snapshot put everything up to {@code position} into the state machine. */
-    record Jumped(long position) implements Answer {
+    record Jumped(long position) implements RequestEffect {
         @Override
         public void dispatch(Handler handler) {
             handler.onJumped(position);
         }
     }
 
-    /** One method for each kind of answer, so the compiler finds a handler that forgets one. */
+    /** One method for each kind of effect, so the compiler finds a handler that forgets one. */
     interface Handler {
         void onDecided(long position, long epoch, @Nullable Bytes command);
 
@@ -93,7 +97,7 @@ sealed interface Answer {
 
         void onRefused(long id, ConsensusError why);
 
-        void onGivenUp(long id, ConsensusError why);
+        void onAborted(long id, ConsensusError why);
 
         void onCompleted(long id);
 

@@ -13,34 +13,35 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lives that a node remembers, its own and its peers', in the note of its group.
+ * The boots that a node remembers, its own and each peer's latest. They are stored in the group's
+ * metadata record, and {@link BootHandshake} compares them to detect lost data.
  *
  * <p>Not thread-safe.
  */
-final class Acquaintances {
+final class KnownBoots {
 
-    /** The number of its own lives that a node remembers individually. */
+    /** How many of its own most recent boot IDs a node remembers. */
     static final int OWN_MAX = 4_096;
 
     private static final int VERSION = 1;
     private static final int FIXED_BYTES = 2 + Long.BYTES + 3 * Integer.BYTES;
     private static final int OPENING_BYTES = 2 * Long.BYTES;
-    private static final int PEER_BYTES = Integer.BYTES + Life.BYTES;
+    private static final int PEER_BYTES = Integer.BYTES + Boot.BYTES;
 
     /**
-     * A node from one opening of its storage to the next.
+     * One run of a node, from one opening of its storage to the next.
      *
-     * @param incarnation of its storage
-     * @param number counts the lives of this incarnation, from 1 up
-     * @param opening of its storage
-     * @param lsn the last record that it has reported as durable
+     * @param incarnation the ID that the storage received when it was created
+     * @param number the number of this boot within the incarnation, starting at 1
+     * @param opening the boot ID, see {@link io.quorate.api.Storage#opening}
+     * @param lsn the last record that the node has reported as durable
      */
-    record Life(UUID incarnation, long number, UUID opening, long lsn) {
+    record Boot(UUID incarnation, long number, UUID opening, long lsn) {
 
         static final int BYTES = 2 * OPENING_BYTES + 2 * Long.BYTES;
 
-        Life withLsn(long newLsn) {
-            return newLsn > lsn ? new Life(incarnation, number, opening, newLsn) : this;
+        Boot withLsn(long newLsn) {
+            return newLsn > lsn ? new Boot(incarnation, number, opening, newLsn) : this;
         }
 
         void writeTo(ByteBuffer out) {
@@ -50,11 +51,11 @@ final class Acquaintances {
             out.putLong(lsn);
         }
 
-        static Life readFrom(ByteBuffer in) {
+        static Boot readFrom(ByteBuffer in) {
             UUID incarnation = read(in);
             long number = in.getLong();
             UUID opening = read(in);
-            return new Life(incarnation, number, opening, in.getLong());
+            return new Boot(incarnation, number, opening, in.getLong());
         }
 
         @Override
@@ -71,22 +72,22 @@ final class Acquaintances {
         }
     }
 
-    /** The openings of the own lives, the newest last. */
+    /** This node's most recent boot IDs, newest last. */
     private final List<UUID> openings = new ArrayList<>();
 
-    private final TreeMap<NodeId, Life> peers = new TreeMap<>();
-    private long lives;
+    private final TreeMap<NodeId, Boot> peers = new TreeMap<>();
+    private long bootCount;
     private boolean established;
-    private @Nullable NodeId witness;
+    private @Nullable NodeId detectedBy;
 
-    /** The number of openings of the own storage, this one included. */
-    long lives() {
-        return lives;
+    /** How often this node has booted on this storage, including the current boot. */
+    long bootCount() {
+        return bootCount;
     }
 
-    /** A new life begins. */
-    void born(UUID opening) {
-        lives++;
+    /** Records a new boot of this node. */
+    void recordBoot(UUID opening) {
+        bootCount++;
         openings.add(opening);
         if (openings.size() > OWN_MAX) {
             openings.remove(0);
@@ -94,18 +95,17 @@ final class Acquaintances {
     }
 
     /**
-     * Whether this life was one of the node's own, or may have been one that it no longer
-     * remembers.
+     * Whether {@code boot} is one of this node's own boots, or is too old for the node to remember.
      */
-    boolean wasMine(Life life) {
-        long index = life.number() - (lives - openings.size()) - 1;
+    boolean isOwnBoot(Boot boot) {
+        long index = boot.number() - (bootCount - openings.size()) - 1;
         if (index < 0) {
-            return life.number() > 0;
+            return boot.number() > 0;
         }
-        return index < openings.size() && openings.get((int) index).equals(life.opening());
+        return index < openings.size() && openings.get((int) index).equals(boot.opening());
     }
 
-    /** Whether enough peers have known this incarnation at the same time. */
+    /** Whether enough peers have acknowledged this incarnation for the node to take part. */
     boolean isEstablished() {
         return established;
     }
@@ -114,33 +114,33 @@ final class Acquaintances {
         established = true;
     }
 
-    /** The peer that has found this storage wiped or set back; null if none has. */
-    @Nullable NodeId witness() {
-        return witness;
+    /** The peer that detected that this storage was wiped or rolled back; null if none has. */
+    @Nullable NodeId dataLossDetectedBy() {
+        return detectedBy;
     }
 
-    /** This storage was wiped or set back, and stays unusable. */
-    void estrange(NodeId newWitness) {
-        witness = newWitness;
+    /** Marks this storage as wiped or rolled back, which makes it permanently unusable. */
+    void markDataLost(NodeId peer) {
+        detectedBy = peer;
     }
 
-    @Nullable Life known(NodeId peer) {
+    @Nullable Boot known(NodeId peer) {
         return peers.get(peer);
     }
 
-    void remember(NodeId peer, Life life) {
-        peers.put(peer, life);
+    void remember(NodeId peer, Boot boot) {
+        peers.put(peer, boot);
     }
 
     Bytes encode() {
         int size = FIXED_BYTES + openings.size() * OPENING_BYTES + peers.size() * PEER_BYTES;
         ByteBuffer out = ByteBuffer.allocate(size);
-        out.put((byte) VERSION).put((byte) (established ? 1 : 0)).putLong(lives);
-        out.putInt(witness == null ? 0 : witness.value());
+        out.put((byte) VERSION).put((byte) (established ? 1 : 0)).putLong(bootCount);
+        out.putInt(detectedBy == null ? 0 : detectedBy.value());
         out.putInt(openings.size());
         openings.forEach(opening -> write(out, opening));
         out.putInt(peers.size());
-        for (Map.Entry<NodeId, Life> peer : peers.entrySet()) {
+        for (Map.Entry<NodeId, Boot> peer : peers.entrySet()) {
             out.putInt(peer.getKey().value());
             peer.getValue().writeTo(out);
         }
@@ -148,18 +148,18 @@ final class Acquaintances {
     }
 
     /**
-     * Reads the bytes of {@link #encode}.
+     * Decodes the result of {@link #encode}.
      *
-     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Invalid} if they are
-     *     invalid
+     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Invalid} if the bytes
+     *     are malformed
      */
-    static Acquaintances decode(Bytes note) {
+    static KnownBoots decode(Bytes note) {
         ByteBuffer in = note.asByteBuffer();
         try {
             return readFrom(in);
         } catch (BufferUnderflowException | IllegalArgumentException e) {
             throw new ConsensusError.Invalid(
-                            "the note of "
+                            "the metadata record of "
                                     + note.size()
                                     + " bytes about this node and its peers cannot be read: "
                                     + e)
@@ -167,24 +167,24 @@ final class Acquaintances {
         }
     }
 
-    private static Acquaintances readFrom(ByteBuffer in) {
+    private static KnownBoots readFrom(ByteBuffer in) {
         int version = in.get();
         if (version != VERSION) {
             throw new IllegalArgumentException("it has version " + version + ", not " + VERSION);
         }
-        Acquaintances read = new Acquaintances();
+        KnownBoots read = new KnownBoots();
         read.established = in.get() != 0;
-        read.lives = in.getLong();
-        int witness = in.getInt();
-        read.witness = witness == 0 ? null : NodeId.of(witness);
+        read.bootCount = in.getLong();
+        int detectedBy = in.getInt();
+        read.detectedBy = detectedBy == 0 ? null : NodeId.of(detectedBy);
         for (int left = in.getInt(); left > 0; left--) {
             read.openings.add(read(in));
         }
         for (int left = in.getInt(); left > 0; left--) {
             NodeId peer = NodeId.of(in.getInt());
-            read.peers.put(peer, Life.readFrom(in));
+            read.peers.put(peer, Boot.readFrom(in));
         }
-        if (in.hasRemaining() || read.lives < read.openings.size()) {
+        if (in.hasRemaining() || read.bootCount < read.openings.size()) {
             throw new IllegalArgumentException("its numbers do not fit together");
         }
         return read;

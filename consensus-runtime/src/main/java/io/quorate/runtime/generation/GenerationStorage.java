@@ -12,34 +12,38 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Where a node's storage keeps the log, the snapshots and the note of each generation: as those of
- * a group of its own. The first generation has the place that it would have without others.
+ * Maps generations to a node's storage. Each generation keeps its log, snapshots and metadata
+ * record under a storage group number of its own. Generation 0 uses the group's real number, so a
+ * group that never changes its engine is stored as it would be without this package.
  */
-final class Places {
+final class GenerationStorage {
 
-    /** Of a group; one more would take the place of another. */
+    /**
+     * The maximum number of generations of a group. With more, their storage group numbers would
+     * collide with those of the {@link GenerationChain} records.
+     */
     static final int GENERATIONS_MAX = 1 << 14;
 
-    /** Of a node. */
+    /** The maximum number of groups on a node. */
     static final int GROUPS_MAX = 1 << 16;
 
-    private static final int NOTE = 1 << 30;
+    private static final int CHAIN_KEY = 1 << 30;
 
     private final Storage storage;
     private final int group;
 
-    Places(Storage storage, int group) {
+    GenerationStorage(Storage storage, int group) {
         this.storage = storage;
         this.group = group;
     }
 
-    /** The place of what the node notes about all generations. */
-    int note() {
-        return noteOf(group);
+    /** The storage group number of the metadata record that holds the {@link GenerationChain}. */
+    int chainKey() {
+        return chainKeyOf(group);
     }
 
-    static int noteOf(int group) {
-        return NOTE + group;
+    static int chainKeyOf(int group) {
+        return CHAIN_KEY + group;
     }
 
     int of(int generation) {
@@ -50,7 +54,8 @@ final class Places {
         return generation * GROUPS_MAX + group;
     }
 
-    Storage storage() {
+    /** The storage of the node, which all generations share. */
+    Storage shared() {
         return storage;
     }
 
@@ -59,8 +64,8 @@ final class Places {
     }
 
     /**
-     * The snapshot that an engine has taken of the state, or received; not the empty one with which
-     * its generation began.
+     * The generation's current snapshot, unless that is only the empty placeholder that the
+     * generation started with.
      */
     Optional<SnapshotInfo> snapshotOf(Generation generation) {
         return snapshots(generation)
@@ -74,18 +79,18 @@ final class Places {
     }
 
     /**
-     * Gives up what a generation has stored. Does little if it was given up before.
+     * Frees the log and the snapshot of a generation. Idempotent.
      *
-     * @throws IOException if its snapshot cannot be replaced by an empty one
+     * @throws IOException if the snapshot cannot be replaced by an empty one
      */
     void release(int generation) throws IOException {
-        int place = of(generation);
-        try (ReplicaLog log = storage.openLog(place, IGNORED)) {
+        int storageGroup = of(generation);
+        try (ReplicaLog log = storage.openLog(storageGroup, IGNORED)) {
             if (log.firstLsn() <= log.lastLsn()) {
                 log.release(log.durableLsn() + 1);
             }
         }
-        SnapshotStore snapshots = storage.snapshots(place);
+        SnapshotStore snapshots = storage.snapshots(storageGroup);
         SnapshotInfo current = snapshots.current().orElse(null);
         if (current != null && current.size() > 0) {
             try (SnapshotStore.Draft empty =
@@ -99,20 +104,20 @@ final class Places {
             new LogListener() {
                 @Override
                 public void durable(long lsn) {
-                    // Closing the log waits for it.
+                    // Closing the log waits until all records are durable.
                 }
 
                 @Override
                 public void failed(ConsensusError error) {
-                    // Each engine hears of it too.
+                    // The storage reports the failure to the running engines, too.
                 }
             };
 
     private final class View implements Storage {
-        private final int place;
+        private final int storageGroup;
 
-        View(int place) {
-            this.place = place;
+        View(int storageGroup) {
+            this.storageGroup = storageGroup;
         }
 
         @Override
@@ -127,25 +132,25 @@ final class Places {
 
         @Override
         public ReplicaLog openLog(int unused, LogListener listener) {
-            return storage.openLog(place, listener);
+            return storage.openLog(storageGroup, listener);
         }
 
         @Override
         public SnapshotStore snapshots(int unused) {
-            return storage.snapshots(place);
+            return storage.snapshots(storageGroup);
         }
 
         @Override
         public Optional<Bytes> note(int unused) {
-            return storage.note(place);
+            return storage.note(storageGroup);
         }
 
         @Override
         public void putNote(int unused, Bytes note) {
-            storage.putNote(place, note);
+            storage.putNote(storageGroup, note);
         }
 
-        /** Nothing: the storage belongs to the node. */
+        /** Does nothing: the node owns the storage, and closes it. */
         @Override
         public void close() {}
     }

@@ -9,9 +9,9 @@ import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineStatus.Health;
 import io.quorate.api.Envelope;
 import io.quorate.runtime.Input;
-import io.quorate.runtime.host.Acquaintances.Life;
 import io.quorate.runtime.host.HostMessages.Introduction;
-import io.quorate.runtime.host.HostMessages.Recall;
+import io.quorate.runtime.host.HostMessages.IntroductionAck;
+import io.quorate.runtime.host.KnownBoots.Boot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** A node that has lost its storage is recognized by its peers, and stays silent. */
-class IntroductionsTest {
+class BootHandshakeTest {
 
-    private static final UUID NO_LIFE = new UUID(0, 0);
+    private static final UUID NO_BOOT = new UUID(0, 0);
     private static final UUID THEIRS = new UUID(2, 1);
     private static final UUID FIRST = new UUID(2, 2);
     private static final UUID SECOND = new UUID(2, 3);
@@ -43,30 +43,32 @@ class IntroductionsTest {
         rig.lanes.runAll();
     }
 
-    private static void recalls(Rig rig, Life life) {
+    private static void recalls(Rig rig, Boot boot) {
         rig.arrives(
-                Rig.TWO, HostMessages.RECALL, HostMessages.recall(new Recall(Rig.OPENING, life)));
+                Rig.TWO,
+                HostMessages.INTRODUCTION_ACK,
+                HostMessages.ack(new IntroductionAck(Rig.OPENING, boot)));
         rig.lanes.runAll();
     }
 
-    private static void introduces(Rig rig, Life life, UUID continued) {
+    private static void introduces(Rig rig, Boot boot, UUID continued) {
         rig.arrives(
                 Rig.TWO,
                 HostMessages.INTRODUCTION,
-                HostMessages.introduction(new Introduction(life, continued)));
+                HostMessages.introduction(new Introduction(boot, continued)));
     }
 
-    private static Life theirs(long number, UUID opening, long lsn) {
-        return new Life(THEIRS, number, opening, lsn);
+    private static Boot theirs(long number, UUID opening, long lsn) {
+        return new Boot(THEIRS, number, opening, lsn);
     }
 
-    private static Life mine(long number, UUID opening, long lsn) {
-        return new Life(Rig.INCARNATION, number, opening, lsn);
+    private static Boot mine(long number, UUID opening, long lsn) {
+        return new Boot(Rig.INCARNATION, number, opening, lsn);
     }
 
-    private static List<Introduction> introductions(Rig rig) {
+    private static List<Introduction> handshake(Rig rig) {
         List<Introduction> found = new ArrayList<>();
-        for (Envelope envelope : rig.introductions) {
+        for (Envelope envelope : rig.handshake) {
             if (envelope.kind() == HostMessages.INTRODUCTION) {
                 found.add(HostMessages.readIntroduction(envelope.payload()));
             }
@@ -74,11 +76,11 @@ class IntroductionsTest {
         return found;
     }
 
-    private static @Nullable Life recalled(Rig rig) {
-        Life last = null;
-        for (Envelope envelope : rig.introductions) {
-            if (envelope.kind() == HostMessages.RECALL) {
-                last = HostMessages.readRecall(envelope.payload()).known();
+    private static @Nullable Boot recalled(Rig rig) {
+        Boot last = null;
+        for (Envelope envelope : rig.handshake) {
+            if (envelope.kind() == HostMessages.INTRODUCTION_ACK) {
+                last = HostMessages.readAck(envelope.payload()).known();
             }
         }
         return last;
@@ -86,9 +88,9 @@ class IntroductionsTest {
 
     /** The note of a node that was opened as {@code openings}, and knows no peer. */
     private static Bytes noteOf(UUID... openings) {
-        Acquaintances mine = new Acquaintances();
+        KnownBoots mine = new KnownBoots();
         for (UUID opening : openings) {
-            mine.born(opening);
+            mine.recordBoot(opening);
         }
         mine.establish();
         return mine.encode();
@@ -97,21 +99,20 @@ class IntroductionsTest {
     @Test
     void restartedPeerIsAnsweredWhileASnapshotIsWritten() {
         try (Rig rig = unknown()) {
-            introduces(rig, theirs(1, FIRST, 0), NO_LIFE);
+            introduces(rig, theirs(1, FIRST, 0), NO_BOOT);
             rig.lanes.runAllButBackground();
             assertThat(recalled(rig)).isEqualTo(theirs(1, FIRST, 0));
         }
     }
 
     @Test
-    void nothingIsSentToAPeerThatDoesNotKnowThisLife() {
+    void nothingIsSentToAPeerThatDoesNotKnowThisBoot() {
         try (Rig rig = unknown()) {
             asks(rig);
             assertThat(rig.sent).isEmpty();
             assertThat(rig.engine.counters()).containsEntry("messages_withheld", 1L);
             rig.lanes.pass(Rig.TICK.toNanos());
-            assertThat(introductions(rig))
-                    .contains(new Introduction(mine(1, Rig.OPENING, 0), NO_LIFE));
+            assertThat(handshake(rig)).contains(new Introduction(mine(1, Rig.OPENING, 0), NO_BOOT));
             rig.isKnown();
             asks(rig);
             assertThat(rig.messages()).containsExactly("2:answer");
@@ -119,11 +120,11 @@ class IntroductionsTest {
     }
 
     @Test
-    void aLifeIsNotedBeforeAnyPeerIsToldOfIt() {
+    void aBootIsStoredBeforeItIsSentToAnyPeer() {
         try (Rig rig = new Rig()) {
             rig.engine.start();
-            assertThat(rig.introductions).isEmpty();
-            assertThat(Acquaintances.decode(note(rig)).lives()).isEqualTo(1);
+            assertThat(rig.handshake).isEmpty();
+            assertThat(KnownBoots.decode(note(rig)).bootCount()).isEqualTo(1);
         }
     }
 
@@ -132,7 +133,7 @@ class IntroductionsTest {
     void onAFullDiskAPeerWaitsForItsAnswerAndTheNodeGoesOn() {
         try (Rig rig = Rig.started()) {
             rig.full = true;
-            introduces(rig, theirs(1, FIRST, 0), NO_LIFE);
+            introduces(rig, theirs(1, FIRST, 0), NO_BOOT);
             rig.lanes.runAll();
             rig.lanes.pass(5_000_000_000L);
             assertThat(recalled(rig)).isNull();
@@ -144,12 +145,12 @@ class IntroductionsTest {
     }
 
     @Test
-    void aNodeThatIsKnownByAnEarlierLifeSaysThatItContinuesIt() {
+    void aNodeConfirmsTheEarlierBootThatAPeerRemembers() {
         try (Rig rig = new Rig()) {
             rig.note = noteOf(FIRST, SECOND);
             rig.engine.start();
             recalls(rig, mine(1, FIRST, 0));
-            assertThat(introductions(rig))
+            assertThat(handshake(rig))
                     .containsExactly(new Introduction(mine(3, Rig.OPENING, 0), FIRST));
             assertThat(rig.engine.status().health()).isEqualTo(Health.RUNNING);
         }
@@ -191,16 +192,15 @@ class IntroductionsTest {
         assertThat(failure).isInstanceOf(ConsensusError.Amnesia.class);
         assertThat(failure.message())
                 .contains("node 1 has lost", "node 2 knows it", known, "never used");
-        assertThat(rig.introductions)
-                .anyMatch(envelope -> envelope.kind() == HostMessages.FORGOTTEN);
-        assertThat(Acquaintances.decode(note(rig)).witness()).isEqualTo(Rig.TWO);
+        assertThat(rig.handshake).anyMatch(envelope -> envelope.kind() == HostMessages.DATA_LOST);
+        assertThat(KnownBoots.decode(note(rig)).dataLossDetectedBy()).isEqualTo(Rig.TWO);
     }
 
     @Test
     void aNodeThatHasLostItsStorageDoesNotStartAgain() {
-        Acquaintances found = new Acquaintances();
-        found.born(FIRST);
-        found.estrange(Rig.TWO);
+        KnownBoots found = new KnownBoots();
+        found.recordBoot(FIRST);
+        found.markDataLost(Rig.TWO);
         try (Rig rig = new Rig()) {
             rig.note = found.encode();
             assertThatThrownBy(rig.engine::start)
@@ -210,10 +210,10 @@ class IntroductionsTest {
     }
 
     @Test
-    void anAnswerToAnotherLifeSaysNothing() {
+    void anAckForAnotherBootIsIgnored() {
         try (Rig rig = unknown()) {
-            Recall late = new Recall(FIRST, mine(1, FIRST, 0));
-            rig.arrives(Rig.TWO, HostMessages.RECALL, HostMessages.recall(late));
+            IntroductionAck late = new IntroductionAck(FIRST, mine(1, FIRST, 0));
+            rig.arrives(Rig.TWO, HostMessages.INTRODUCTION_ACK, HostMessages.ack(late));
             asks(rig);
             assertThat(rig.sent).isEmpty();
             assertThat(rig.engine.status().health()).isEqualTo(Health.RUNNING);
@@ -221,27 +221,26 @@ class IntroductionsTest {
     }
 
     @Test
-    void aPeerIsToldThatItIsKnownWhenThatIsDurable() {
+    void aPeersBootIsAcknowledgedOnceItIsDurable() {
         try (Rig rig = Rig.started()) {
-            introduces(rig, theirs(1, FIRST, 5), NO_LIFE);
+            introduces(rig, theirs(1, FIRST, 5), NO_BOOT);
             rig.lanes.runLoop();
             assertThat(recalled(rig)).isNull();
-            introduces(rig, theirs(1, FIRST, 5), NO_LIFE);
+            introduces(rig, theirs(1, FIRST, 5), NO_BOOT);
             rig.lanes.runLoop();
             assertThat(recalled(rig)).isNull();
             rig.lanes.runAll();
             assertThat(recalled(rig)).isEqualTo(theirs(1, FIRST, 5));
-            assertThat(Acquaintances.decode(note(rig)).known(Rig.TWO))
-                    .isEqualTo(theirs(1, FIRST, 5));
+            assertThat(KnownBoots.decode(note(rig)).known(Rig.TWO)).isEqualTo(theirs(1, FIRST, 5));
         }
     }
 
     @Test
-    void anotherLifeOfAPeerCountsWhenItGoesOnFromTheOneThatIsKnown() {
+    void aPeersNewBootIsAcceptedIfItContinuesTheKnownOne() {
         try (Rig rig = Rig.started()) {
-            introduces(rig, theirs(1, FIRST, 5), NO_LIFE);
+            introduces(rig, theirs(1, FIRST, 5), NO_BOOT);
             rig.lanes.runAll();
-            introduces(rig, theirs(2, SECOND, 4), NO_LIFE);
+            introduces(rig, theirs(2, SECOND, 4), NO_BOOT);
             rig.lanes.runAll();
             assertThat(recalled(rig)).isEqualTo(theirs(1, FIRST, 5));
             introduces(rig, theirs(2, SECOND, 6), FIRST);
@@ -251,13 +250,13 @@ class IntroductionsTest {
     }
 
     @Test
-    void theRecordsThatAPeerReportsAreExpectedOfItsNextLife() {
+    void theRecordsThatAPeerReportsAreExpectedAtItsNextBoot() {
         try (Rig rig = Rig.started()) {
-            introduces(rig, theirs(1, FIRST, 5), NO_LIFE);
-            introduces(rig, theirs(1, FIRST, 9), NO_LIFE);
-            introduces(rig, theirs(1, FIRST, 8), NO_LIFE);
+            introduces(rig, theirs(1, FIRST, 5), NO_BOOT);
+            introduces(rig, theirs(1, FIRST, 9), NO_BOOT);
+            introduces(rig, theirs(1, FIRST, 8), NO_BOOT);
             rig.lanes.runAll();
-            introduces(rig, theirs(2, SECOND, 5), NO_LIFE);
+            introduces(rig, theirs(2, SECOND, 5), NO_BOOT);
             rig.lanes.runAll();
             assertThat(recalled(rig)).isEqualTo(theirs(1, FIRST, 9));
         }
@@ -266,10 +265,10 @@ class IntroductionsTest {
     @Test
     void aPeerThatHasForgottenIsNamedInTheExplanation() {
         try (Rig rig = Rig.started()) {
-            introduces(rig, theirs(1, FIRST, 5), NO_LIFE);
+            introduces(rig, theirs(1, FIRST, 5), NO_BOOT);
             rig.lanes.runAll();
-            Introduction wiped = new Introduction(new Life(SECOND, 1, SECOND, 0), FIRST);
-            rig.arrives(Rig.TWO, HostMessages.FORGOTTEN, HostMessages.introduction(wiped));
+            Introduction wiped = new Introduction(new Boot(SECOND, 1, SECOND, 0), FIRST);
+            rig.arrives(Rig.TWO, HostMessages.DATA_LOST, HostMessages.introduction(wiped));
             rig.lanes.runAll();
             assertThat(rig.engine.explain())
                     .contains("node 2 has lost", THEIRS.toString(), SECOND.toString());
@@ -285,39 +284,39 @@ class IntroductionsTest {
             rig.log.sync();
             rig.lanes.runAll();
             rig.script((input, effects) -> {});
-            rig.introductions.clear();
+            rig.handshake.clear();
             rig.lanes.pass(3_000_000_000L);
-            assertThat(introductions(rig)).hasSize(1);
-            assertThat(introductions(rig).get(0).life().lsn()).isPositive();
+            assertThat(handshake(rig)).hasSize(1);
+            assertThat(handshake(rig).get(0).boot().lsn()).isPositive();
         }
     }
 
     @Test
-    void theOldestOfManyLivesAreForgottenAndBelieved() {
-        Acquaintances mine = new Acquaintances();
-        for (int life = 1; life <= Acquaintances.OWN_MAX + 10; life++) {
-            mine.born(new UUID(9, life));
+    void theOldestOfManyBootsAreForgottenAndTrusted() {
+        KnownBoots mine = new KnownBoots();
+        for (int boot = 1; boot <= KnownBoots.OWN_MAX + 10; boot++) {
+            mine.recordBoot(new UUID(9, boot));
         }
-        Acquaintances read = Acquaintances.decode(mine.encode());
-        assertThat(read.lives()).isEqualTo(Acquaintances.OWN_MAX + 10);
-        assertThat(read.wasMine(mine(10, new UUID(9, 4_711), 0))).isTrue();
-        assertThat(read.wasMine(mine(11, new UUID(9, 11), 0))).isTrue();
-        assertThat(read.wasMine(mine(11, new UUID(9, 12), 0))).isFalse();
-        assertThat(read.wasMine(mine(read.lives() + 1, new UUID(9, 1), 0))).isFalse();
-        assertThat(read.wasMine(mine(0, NO_LIFE, 0))).isFalse();
+        KnownBoots read = KnownBoots.decode(mine.encode());
+        assertThat(read.bootCount()).isEqualTo(KnownBoots.OWN_MAX + 10);
+        assertThat(read.isOwnBoot(mine(10, new UUID(9, 4_711), 0))).isTrue();
+        assertThat(read.isOwnBoot(mine(11, new UUID(9, 11), 0))).isTrue();
+        assertThat(read.isOwnBoot(mine(11, new UUID(9, 12), 0))).isFalse();
+        assertThat(read.isOwnBoot(mine(read.bootCount() + 1, new UUID(9, 1), 0))).isFalse();
+        assertThat(read.isOwnBoot(mine(0, NO_BOOT, 0))).isFalse();
     }
 
     @Test
-    void anInvalidNoteIsRefused() {
+    void anInvalidMetadataRecordIsRefused() {
         Bytes note = noteOf(FIRST);
         for (Bytes bad :
                 List.of(
                         Bytes.EMPTY,
                         note.slice(0, note.size() - 1),
                         Bytes.utf8("x" + "0".repeat(60)))) {
-            assertThatThrownBy(() -> Acquaintances.decode(bad))
+            assertThatThrownBy(() -> KnownBoots.decode(bad))
                     .isInstanceOf(ConsensusException.class)
-                    .hasMessageContaining("the note of " + bad.size() + " bytes");
+                    .hasMessageContaining("the metadata record of " + bad.size() + " bytes");
         }
     }
 

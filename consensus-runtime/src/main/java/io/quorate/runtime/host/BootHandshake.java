@@ -1,0 +1,429 @@
+package io.quorate.runtime.host;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Channel;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
+import io.quorate.api.EngineContext;
+import io.quorate.api.Envelope;
+import io.quorate.api.Member;
+import io.quorate.api.Membership;
+import io.quorate.api.NodeId;
+import io.quorate.api.Storage;
+import io.quorate.runtime.host.Counters.Count;
+import io.quorate.runtime.host.HostMessages.Introduction;
+import io.quorate.runtime.host.HostMessages.IntroductionAck;
+import io.quorate.runtime.host.KnownBoots.Boot;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Detects that this node's storage was wiped or rolled back to an older copy, and keeps such a node
+ * from sending protocol messages.
+ *
+ * <p>After each boot, a node introduces itself to its peers. It sends no protocol message to a peer
+ * until that peer has durably stored the new boot and acknowledged it. Each peer compares the new
+ * boot with the last one that it stored. A different incarnation means that the storage was wiped.
+ * If the storage does not remember the earlier boot, or has fewer records than that boot reported,
+ * it is an older copy. A node that learns either about itself stops permanently.
+ *
+ * <p>Used on the loop lane, except for {@link #begin}.
+ */
+final class BootHandshake {
+
+    /** The minimum time between two reports of this node's durable LSN to its peers. */
+    private static final long REPORT_NANOS = 1_000_000_000L;
+
+    /** The maximum time for which LSNs reported by peers stay unsaved. */
+    private static final long SAVE_NANOS = 60_000_000_000L;
+
+    /** For this many ticks after its start, a node repeats its introduction on every tick. */
+    private static final int EAGER_TICKS = 32;
+
+    /** The retry interval after that. It can be long, because a starting peer introduces itself. */
+    private static final int RETRY_TICKS = 16;
+
+    private static final UUID NO_BOOT = new UUID(0, 0);
+    private static final Logger LOG = LoggerFactory.getLogger(BootHandshake.class);
+
+    private final EngineContext context;
+    private final Lanes lanes;
+    private final Counters counters;
+    private final Loop<?> loop;
+    private final Consumer<String> operator;
+
+    private KnownBoots boots = new KnownBoots();
+    private Boot self = new Boot(NO_BOOT, 0, NO_BOOT, 0);
+
+    /** The peers that have acknowledged this boot. */
+    private final Set<NodeId> knownTo = new HashSet<>();
+
+    /** The peers that receive an introduction at the next retry. */
+    private final Set<NodeId> toIntroduceTo = new TreeSet<>();
+
+    /** The peers whose new boot must be saved before it is acknowledged. */
+    private Set<NodeId> awaitingSave = new TreeSet<>();
+
+    /** The peers whose new boot is being saved by the write in flight. */
+    private Set<NodeId> saving = Set.of();
+
+    private boolean isSaving;
+    private boolean isDirty;
+    private boolean isLastWritten;
+    private long savedNanos;
+    private long reportedLsn;
+    private long reportedNanos;
+    private long ticks;
+
+    /** A new incarnation needs acknowledgements from half of this many nodes. */
+    private int initialSize;
+
+    private volatile @Nullable String peerDataLoss;
+
+    /**
+     * @param operator receives messages for the operator, on the loop lane
+     */
+    BootHandshake(
+            EngineContext context,
+            Lanes lanes,
+            Counters counters,
+            Loop<?> loop,
+            Consumer<String> operator) {
+        this.context = context;
+        this.lanes = lanes;
+        this.counters = counters;
+        this.loop = loop;
+        this.operator = operator;
+        Membership initial = context.initialMembers();
+        // Count only voters: the new engine must not need more nodes than the change itself did.
+        this.initialSize =
+                context.generation() == 0 ? initial.members().size() : initial.voters().size();
+    }
+
+    /**
+     * Decodes a handshake message.
+     *
+     * @return the task that handles the message, which the caller runs at once
+     * @throws IllegalArgumentException if the message is malformed or of another kind
+     */
+    Runnable read(NodeId from, int kind, Bytes payload) {
+        switch (kind) {
+            case HostMessages.INTRODUCTION -> {
+                Introduction introduction = HostMessages.readIntroduction(payload);
+                return () -> onIntroduction(from, introduction);
+            }
+            case HostMessages.INTRODUCTION_ACK -> {
+                IntroductionAck ack = HostMessages.readAck(payload);
+                return () -> onAck(from, ack);
+            }
+            case HostMessages.DATA_LOST -> {
+                Introduction introduction = HostMessages.readIntroduction(payload);
+                return () -> onDataLost(from, introduction);
+            }
+            default -> throw new IllegalArgumentException("kind " + kind);
+        }
+    }
+
+    // ---- this node ----
+
+    /**
+     * Durably records this boot. Call it before anything is sent.
+     *
+     * @param lsn the LSN of the last record in the log
+     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Amnesia} if an earlier
+     *     boot learned that the storage was wiped or rolled back
+     */
+    void begin(long lsn) {
+        Storage storage = context.storage();
+        boots = storage.note(context.group()).map(KnownBoots::decode).orElseGet(KnownBoots::new);
+        boots.recordBoot(storage.opening());
+        self = new Boot(storage.incarnation(), boots.bootCount(), storage.opening(), lsn);
+        NodeId detectedBy = boots.dataLossDetectedBy();
+        if (detectedBy != null) {
+            throw amnesia(detectedBy, "more than this").asException();
+        }
+        checkEstablished();
+        storage.putNote(context.group(), boots.encode());
+        savedNanos = lanes.nanoTime();
+        reportedNanos = savedNanos;
+        reportedLsn = lsn;
+    }
+
+    /**
+     * Whether this node may send protocol messages to {@code peer}. If not, schedules an
+     * introduction to that peer.
+     */
+    boolean maySendTo(NodeId peer) {
+        boolean known = isKnownTo(peer);
+        if (!known) {
+            toIntroduceTo.add(peer);
+            counters.add(Count.MESSAGES_WITHHELD);
+        }
+        return known;
+    }
+
+    boolean isKnownTo(NodeId peer) {
+        return knownTo.contains(peer) && boots.isEstablished();
+    }
+
+    /**
+     * Whether this node and the peers that accept its messages are a majority of {@code members}
+     * nodes.
+     */
+    boolean isKnownToMajority(int members) {
+        return boots.isEstablished() && 2 * (knownTo.size() + 1) > members;
+    }
+
+    void onTick(List<Member> members, long durableLsn) {
+        ticks++;
+        if (context.generation() > 0 && !boots.isEstablished()) {
+            // The group may have shrunk since the generation began.
+            initialSize = Math.min(initialSize, members.size());
+            checkEstablished();
+        }
+        if (ticks <= EAGER_TICKS || ticks % RETRY_TICKS == 0) {
+            for (Member member : members) {
+                if (!member.id().equals(context.self()) && !knownTo.contains(member.id())) {
+                    toIntroduceTo.add(member.id());
+                }
+            }
+            toIntroduceTo.forEach(peer -> introduce(peer, NO_BOOT));
+            toIntroduceTo.clear();
+        }
+        long now = lanes.nanoTime();
+        if (durableLsn > reportedLsn && now - reportedNanos >= REPORT_NANOS) {
+            reportedLsn = durableLsn;
+            reportedNanos = now;
+            knownTo.forEach(peer -> introduce(peer, NO_BOOT));
+        }
+        long saveDelay = awaitingSave.isEmpty() ? SAVE_NANOS : REPORT_NANOS;
+        if (isDirty && now - savedNanos >= saveDelay) {
+            save();
+        }
+    }
+
+    /** How many upcoming ticks the host may delay. */
+    long quietTicks() {
+        if (ticks < EAGER_TICKS) {
+            return 0;
+        }
+        return toIntroduceTo.isEmpty() ? Long.MAX_VALUE : RETRY_TICKS - 1 - ticks % RETRY_TICKS;
+    }
+
+    private void introduce(NodeId peer, UUID continued) {
+        Boot current = self.withLsn(reportedLsn);
+        send(
+                peer,
+                HostMessages.INTRODUCTION,
+                HostMessages.introduction(new Introduction(current, continued)));
+    }
+
+    /**
+     * Compares the boot that a peer remembers with this node's storage, and stops if data was lost.
+     */
+    private void onAck(NodeId from, IntroductionAck ack) {
+        if (!ack.asked().equals(self.opening())) {
+            return;
+        }
+        Boot known = ack.known();
+        if (known.opening().equals(self.opening())) {
+            if (knownTo.add(from)) {
+                counters.add(Count.INTRODUCTIONS);
+            }
+            checkEstablished();
+            if (isDirty && !isSaving) {
+                save();
+            }
+            return;
+        }
+        boolean same =
+                known.incarnation().equals(self.incarnation())
+                        && boots.isOwnBoot(known)
+                        && known.lsn() <= self.lsn();
+        if (same) {
+            introduce(from, known.opening());
+            return;
+        }
+        send(
+                from,
+                HostMessages.DATA_LOST,
+                HostMessages.introduction(new Introduction(self, known.opening())));
+        // Store the finding: after enough restarts, the boot numbers would hide the loss.
+        boots.markDataLost(from);
+        // Write it on this thread: the node stops next, which drops tasks on the storage lane.
+        Attempt.run(
+                () -> write(boots.encode(), true),
+                failure ->
+                        LOG.warn(
+                                "node {} cannot record that it has lost data",
+                                context.self(),
+                                failure));
+        loop.stopFor(amnesia(from, known.toString()).asException());
+    }
+
+    private ConsensusError amnesia(NodeId detectedBy, String known) {
+        return new ConsensusError.Amnesia(context.self(), detectedBy, known, self.toString());
+    }
+
+    /**
+     * Allows a new incarnation to send once half of the members have acknowledged it. If the node
+     * had an earlier incarnation, at least one of them remembers it, even if the others have never
+     * met the node.
+     */
+    private void checkEstablished() {
+        if (!boots.isEstablished() && knownTo.size() >= initialSize / 2) {
+            boots.establish();
+            isDirty = true;
+        }
+    }
+
+    // ---- the peers ----
+
+    /**
+     * Stores and acknowledges a peer's boot, or first asks the peer to confirm the earlier boot
+     * that this node remembers.
+     */
+    private void onIntroduction(NodeId from, Introduction introduction) {
+        Boot current = introduction.boot();
+        Boot known = boots.known(from);
+        if (known != null && known.opening().equals(current.opening())) {
+            boots.remember(from, known.withLsn(current.lsn()));
+            isDirty |= current.lsn() > known.lsn();
+            if (!awaitingSave.contains(from) && !saving.contains(from)) {
+                ack(from, known);
+            }
+        } else if (known == null || known.opening().equals(introduction.continued())) {
+            boots.remember(from, current);
+            awaitingSave.add(from);
+            save();
+        } else {
+            send(
+                    from,
+                    HostMessages.INTRODUCTION_ACK,
+                    HostMessages.ack(new IntroductionAck(current.opening(), known)));
+        }
+        if (!knownTo.contains(from)) {
+            introduce(from, NO_BOOT);
+        }
+    }
+
+    /** Reports to the operator that a peer has stopped because it lost data. */
+    private void onDataLost(NodeId from, Introduction introduction) {
+        Boot known = boots.known(from);
+        if (known == null || !known.opening().equals(introduction.continued())) {
+            return;
+        }
+        String message =
+                new ConsensusError.Amnesia(
+                                from,
+                                context.self(),
+                                known.toString(),
+                                introduction.boot().toString())
+                        .message();
+        if (!message.equals(peerDataLoss)) {
+            peerDataLoss = message;
+            LOG.warn("node {}: {}", context.self(), message);
+            operator.accept(message);
+        }
+    }
+
+    /** The message about the last peer that has lost data; null if none has. */
+    @Nullable String peerDataLoss() {
+        return peerDataLoss;
+    }
+
+    private void ack(NodeId to, Boot known) {
+        send(
+                to,
+                HostMessages.INTRODUCTION_ACK,
+                HostMessages.ack(new IntroductionAck(known.opening(), known)));
+    }
+
+    private void save() {
+        isDirty = true;
+        if (isSaving) {
+            return;
+        }
+        isSaving = true;
+        isDirty = false;
+        savedNanos = lanes.nanoTime();
+        saving = awaitingSave;
+        awaitingSave = new TreeSet<>();
+        Bytes note = boots.encode();
+        lanes.storage(
+                () ->
+                        Attempt.run(
+                                () -> {
+                                    write(note, false);
+                                    loop.onLoop(this::saved);
+                                },
+                                failure -> loop.onLoop(() -> notSaved(failure))));
+    }
+
+    /**
+     * Writes the metadata record, on any lane. After a write with {@code isLast}, later calls are
+     * ignored, so that a queued older record cannot overwrite it.
+     */
+    private synchronized void write(Bytes note, boolean isLast) {
+        if (!isLastWritten) {
+            isLastWritten = isLast;
+            context.storage().putNote(context.group(), note);
+        }
+    }
+
+    /**
+     * Stops the replica, unless the disk is full. Then the write is retried, and peers wait for
+     * their acknowledgements until there is free space.
+     */
+    private void notSaved(Throwable failure) {
+        boolean isFull =
+                failure instanceof ConsensusException known
+                        && known.error() instanceof ConsensusError.DiskFull;
+        if (!isFull) {
+            loop.stopFor(failure);
+            return;
+        }
+        isSaving = false;
+        isDirty = true;
+        awaitingSave.addAll(saving);
+        saving = Set.of();
+    }
+
+    private void saved() {
+        isSaving = false;
+        Set<NodeId> now = saving;
+        saving = Set.of();
+        if (!awaitingSave.isEmpty()) {
+            save();
+        }
+        for (NodeId peer : now) {
+            if (!awaitingSave.contains(peer) && !saving.contains(peer)) {
+                ack(peer, Objects.requireNonNull(boots.known(peer)));
+            }
+        }
+    }
+
+    private void send(NodeId to, int kind, Bytes payload) {
+        counters.add(Count.MESSAGES_SENT);
+        counters.add(Count.MESSAGE_BYTES_SENT, payload.size());
+        context.transport()
+                .send(
+                        Channel.MESSAGES,
+                        new Envelope(
+                                context.cluster(),
+                                context.group(),
+                                context.generation(),
+                                context.self(),
+                                to,
+                                kind,
+                                payload));
+    }
+}
