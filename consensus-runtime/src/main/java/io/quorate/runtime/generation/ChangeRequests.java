@@ -1,5 +1,7 @@
 package io.quorate.runtime.generation;
 
+import static io.quorate.runtime.Invariant.check;
+
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
@@ -20,49 +22,68 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The changes that this node was asked for, until they have an outcome. Used on the lane of the
- * {@link Succession}.
+ * The engine changes that callers have requested from this node, until each has an outcome. It
+ * validates a request, runs the {@link Precheck}, and proposes {@link Seal.Close} (steps 1 and 2 of
+ * GENERATIONS.md). It also responds to the prechecks of other nodes. Used on the loop lane.
  */
 final class ChangeRequests {
 
     private final GenerationFactory factory;
     private final Succession succession;
-    private final GenerationCatchUp exchange;
-    private final Lanes lanes;
+    private final Preconditions preconditions;
+    private final ControlLink link;
+    private final Lanes clock;
+    private final Executor loop;
 
-    /** By the position at which each has closed the generation. */
+    /** The change whose precheck is in progress. */
+    private @Nullable Precheck precheck;
+
+    /** The changes whose {@link Seal.Close} is decided, by the position of that seal. */
     private final TreeMap<Long, CompletableFuture<Generation>> decided = new TreeMap<>();
 
-    /** The one whose command is under way. */
+    /** The change whose {@link Seal.Close} is proposed but not yet decided. */
     private @Nullable CompletableFuture<Generation> proposed;
 
-    private @Nullable Closing calledOff;
-    private String whyCalledOff = "";
+    /**
+     * The last change that a {@link Seal.Reopen} cancelled, which may be applied before the result
+     * of its {@link Seal.Close} arrives.
+     */
+    private @Nullable Closing lastCancelled;
+
+    private String cancelReason = "";
     private long lastId;
 
     ChangeRequests(
             GenerationFactory factory,
             Succession succession,
-            GenerationCatchUp exchange,
-            Lanes lanes) {
+            ControlLink link,
+            Lanes clock,
+            Executor loop) {
         this.factory = factory;
         this.succession = succession;
-        this.exchange = exchange;
-        this.lanes = lanes;
+        this.preconditions = new Preconditions(factory, succession);
+        this.link = link;
+        this.clock = clock;
+        this.loop = loop;
+    }
+
+    boolean isPrechecking() {
+        return precheck != null;
     }
 
     void begin(EngineChange change, CompletableFuture<Generation> outcome) {
         try {
-            ask(change, outcome);
+            startPrecheck(change, outcome);
         } catch (ConsensusException e) {
             outcome.completeExceptionally(e);
         }
     }
 
-    private void ask(EngineChange change, CompletableFuture<Generation> outcome) {
+    private void startPrecheck(EngineChange change, CompletableFuture<Generation> outcome) {
         RunningGeneration running = succession.active();
         EngineStatus status = running.engine().status();
         if (!status.leading()) {
@@ -70,22 +91,22 @@ final class ChangeRequests {
             throw new ConsensusError.NotLeader(leader).asException();
         }
         if (change.from().stream().anyMatch(from -> from != running.generation().number())) {
-            throw Precheck.refusal(change.engine(), whoCameFirst());
+            throw Precheck.refusal(change.engine(), describeConflict());
         }
-        if (exchange.inquiry() != null || proposed != null) {
+        if (precheck != null || proposed != null) {
             throw Precheck.refusal(change.engine(), "another change is in progress");
         }
         NodeId self = factory.context().self();
-        check(change, status.membership());
+        validate(change, status.membership());
         ControlMessage.PrecheckRequest request =
                 request(change, running.generation(), status.membership());
-        Optional<String> problem = new Preconditions(factory, succession).permanentProblem(request);
+        Optional<String> problem = preconditions.permanentProblem(request);
         if (problem.isPresent()) {
             throw Precheck.refusal(change.engine(), "node " + self + " " + problem.get());
         }
         requireQuorum(change, request);
         ControlMessage.PrecheckRequest forOthers = request.with(factory.beginning(request));
-        exchange.ask(new Precheck(forOthers, change.without(), lanes.nanoTime(), outcome));
+        precheck = new Precheck(forOthers, change.without(), clock.nanoTime(), outcome);
     }
 
     private ControlMessage.PrecheckRequest request(
@@ -95,7 +116,7 @@ final class ChangeRequests {
                         .find(change.engine())
                         .map(EngineProvider::protocolVersion)
                         .orElse(0);
-        lastId = Math.max(lastId + 1, lanes.nanoTime());
+        lastId = Math.max(lastId + 1, clock.nanoTime());
         return new ControlMessage.PrecheckRequest(
                 lastId,
                 current.number(),
@@ -107,7 +128,8 @@ final class ChangeRequests {
     }
 
     /**
-     * Without a quorum the next engine could not even change back. Introductions need a majority.
+     * Refuses the change unless the remaining voters form a quorum of the new engine, which could
+     * otherwise not even change back, and a majority, which the boot handshake needs.
      */
     private void requireQuorum(EngineChange change, ControlMessage.PrecheckRequest request) {
         List<NodeId> voters = request.members().voters();
@@ -129,7 +151,7 @@ final class ChangeRequests {
         }
     }
 
-    private void check(EngineChange change, Membership members) {
+    private void validate(EngineChange change, Membership members) {
         if (change.settings().containsKey(EngineSettings.PRIORITY)) {
             throw Precheck.refusal(change.engine(), "each node has its own priority; set it there");
         }
@@ -144,7 +166,10 @@ final class ChangeRequests {
         refuseIfAlive(change);
     }
 
-    /** A build that cannot change its engine would take the end of the generation for a command. */
+    /**
+     * Refuses to skip the precheck of a connected node: if it runs an older build, it would apply
+     * the seals as ordinary commands.
+     */
     private void refuseIfAlive(EngineChange change) {
         for (PeerLink link : factory.context().transport().links()) {
             if (link.connected() && change.without().contains(link.peer())) {
@@ -157,47 +182,95 @@ final class ChangeRequests {
         }
     }
 
-    /** Goes on with a change that all can take part in. */
-    void act() {
-        Precheck inquiry = exchange.inquiry();
-        if (inquiry == null) {
-            return;
-        }
-        if (succession.active().generation().number() != inquiry.request.generation()) {
-            exchange.endInquiry();
-            inquiry.refuse(whoCameFirst());
-        } else if (inquiry.isAnswered()) {
-            exchange.endInquiry();
-            close(inquiry);
-        } else if (inquiry.isLate(lanes.nanoTime())) {
-            exchange.endInquiry();
-            inquiry.refuse(inquiry.whoIsSilent(factory.context().transport().links()));
+    /** Handles a precheck message, and ignores all others. */
+    void receive(NodeId from, ControlMessage message) {
+        if (message instanceof ControlMessage.PrecheckRequest request) {
+            link.send(from, preconditions.respond(request));
+        } else if (message instanceof ControlMessage.PrecheckResponse response) {
+            onResponse(from, response);
         }
     }
 
-    private void close(Precheck inquiry) {
-        ControlMessage.PrecheckRequest request = inquiry.request;
+    private void onResponse(NodeId from, ControlMessage.PrecheckResponse response) {
+        Precheck current = precheck;
+        if (current == null || response.id() != current.request.id()) {
+            return;
+        }
+        if (response.problem().isEmpty()) {
+            current.onConfirmed(from);
+        } else if (response.temporary()) {
+            current.onTemporaryProblem(from, response.problem());
+        } else {
+            refuse(current, "node " + from + " " + response.problem());
+        }
+    }
 
-        Seal.Close order =
-                new Seal.Close(request.engine(), factory.sharedSettings(request), inquiry.asked);
-        CompletableFuture<Generation> outcome = inquiry.outcome;
-        proposed = outcome;
+    /**
+     * Sends the precheck requests that are due, and closes the generation once all members have
+     * confirmed.
+     */
+    void poll() {
+        Precheck current = precheck;
+        if (current != null) {
+            current.sendIfDue(clock.nanoTime(), node -> send(node, current.request));
+        }
+        // This node's own response may have refused the change.
+        if (precheck != null) {
+            concludePrecheck(precheck);
+        }
+    }
+
+    private void send(NodeId to, ControlMessage.PrecheckRequest request) {
+        if (to.equals(link.self())) {
+            onResponse(to, preconditions.respond(request));
+        } else {
+            link.send(to, request);
+        }
+    }
+
+    private void concludePrecheck(Precheck current) {
+        if (succession.active().generation().number() != current.request.generation()) {
+            refuse(current, describeConflict());
+        } else if (current.isConfirmed()) {
+            proposeClose(current);
+        } else if (current.isTimedOut(clock.nanoTime())) {
+            refuse(current, current.describeUnconfirmed(factory.context().transport().links()));
+        }
+    }
+
+    private void refuse(Precheck failed, String why) {
+        precheck = null;
+        failed.refuse(why);
+    }
+
+    private void proposeClose(Precheck passed) {
+        ControlMessage.PrecheckRequest request = passed.request;
+        check(
+                proposed == null,
+                "generation %d is closed by two changes at once",
+                request.generation());
+
+        Seal.Close seal =
+                new Seal.Close(request.engine(), factory.sharedSettings(request), passed.asked);
+        precheck = null;
+        proposed = passed.outcome;
         succession
                 .active()
                 .engine()
-                .propose(order.encode())
+                .propose(seal.encode())
                 .whenComplete(
-                        (result, failure) -> lanes.loop(() -> proposed(request, result, outcome)));
+                        (result, failure) ->
+                                loop.execute(() -> onCloseResult(request, result, passed.outcome)));
     }
 
-    private String whoCameFirst() {
+    private String describeConflict() {
         RunningGeneration running = succession.active();
         Closing closing = running.machine().closing();
         String engine = closing == null ? running.generation().engine() : closing.order().engine();
         return "another change came first, to '" + engine + "'";
     }
 
-    private void proposed(
+    private void onCloseResult(
             ControlMessage.PrecheckRequest request,
             @Nullable ProposalResult result,
             CompletableFuture<Generation> outcome) {
@@ -208,44 +281,58 @@ final class ChangeRequests {
             outcome.completeExceptionally(unknown.error().asException());
         } else if (result instanceof ProposalResult.Decided done) {
             if (!done.result().equals(Seal.CLOSED)) {
-                outcome.completeExceptionally(Precheck.refusal(request.engine(), whoCameFirst()));
+                outcome.completeExceptionally(
+                        Precheck.refusal(request.engine(), describeConflict()));
                 return;
             }
-            decided.put(done.position(), outcome);
+            CompletableFuture<Generation> other = decided.put(done.position(), outcome);
+            check(
+                    other == null,
+                    "two changes have closed a generation at position %d",
+                    done.position());
             Generation current = succession.active().generation();
             if (current.number() > request.generation()) {
-                begun(current);
-            } else if (calledOff != null) {
-                calledOff(calledOff, whyCalledOff);
+                onGenerationStarted(current);
+            } else if (lastCancelled != null) {
+                onCancelled(lastCancelled, cancelReason);
             }
         }
     }
 
-    /** A generation serves the group here. */
-    void begun(Generation generation) {
+    /** Completes the decided changes, because their new generation now serves this node. */
+    void onGenerationStarted(Generation generation) {
+        check(
+                decided.isEmpty() || decided.lastKey() < generation.start(),
+                "%s is reported as the result of changes that closed at positions %s",
+                generation,
+                decided.keySet());
         decided.values().forEach(outcome -> outcome.complete(generation));
         decided.clear();
     }
 
-    void calledOff(Closing closing, String reason) {
-        calledOff = closing;
-        whyCalledOff = reason;
+    /** Fails the change that a {@link Seal.Reopen} has cancelled. */
+    void onCancelled(Closing closing, String reason) {
+        lastCancelled = closing;
+        cancelReason = reason;
         CompletableFuture<Generation> outcome = decided.remove(closing.position());
         if (outcome != null) {
             outcome.completeExceptionally(Precheck.refusal(closing.order().engine(), reason));
         }
     }
 
-    /** Ends all, with an unknown outcome. On the lane, or after the lanes ended. */
+    /**
+     * Fails all changes with an unknown outcome. Call it on the loop lane, or after the lanes are
+     * closed.
+     */
     void close(String reason) {
         ConsensusError why = new ConsensusError.LeadershipLost(reason);
         List<CompletableFuture<Generation>> open = new ArrayList<>(decided.values());
         if (proposed != null) {
             open.add(proposed);
         }
-        Precheck inquiry = exchange.inquiry();
-        if (inquiry != null) {
-            open.add(inquiry.outcome);
+
+        if (precheck != null) {
+            open.add(precheck.outcome);
         }
         open.forEach(outcome -> outcome.completeExceptionally(why.asException()));
     }

@@ -3,9 +3,13 @@ package io.quorate.runtime.generation;
 import io.quorate.api.Bytes;
 import io.quorate.api.Membership;
 import io.quorate.api.SnapshotInfo;
+import io.quorate.runtime.support.Fields;
+import io.quorate.runtime.transfer.ChunkRequest;
+import io.quorate.runtime.transfer.SnapshotChunk;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,10 +63,11 @@ sealed interface ControlMessage {
             implements ControlMessage {}
 
     /** Requests the chunk at {@code offset} of the snapshot at {@code position}. */
-    record Fetch(long position, long offset) implements ControlMessage {}
+    record Fetch(long position, long offset) implements ControlMessage, ChunkRequest {}
 
     /** The response to a {@link Fetch}. */
-    record Chunk(long position, long offset, Bytes bytes) implements ControlMessage {}
+    record Chunk(long position, long offset, Bytes bytes)
+            implements ControlMessage, SnapshotChunk {}
 
     default int kind() {
         if (this instanceof PrecheckRequest) {
@@ -89,29 +94,22 @@ sealed interface ControlMessage {
                         out.writeLong(request.members.version());
                         Fields.members(out, request.members.members());
                         Fields.bytes(out, request.beginning);
-                    } else if (this instanceof PrecheckResponse answer) {
-                        out.writeLong(answer.id);
-                        out.writeUTF(answer.problem);
-                        out.writeBoolean(answer.temporary);
-                    } else if (this instanceof GenerationRequest where) {
-                        out.writeInt(where.generation);
-                    } else if (this instanceof GenerationReport here) {
-                        Fields.generation(out, here.generation);
-                        SnapshotInfo snapshot = here.snapshot;
-                        out.writeBoolean(snapshot != null);
-                        if (snapshot != null) {
-                            out.writeLong(snapshot.position());
-                            Fields.bytes(out, snapshot.header());
-                            out.writeLong(snapshot.size());
-                            out.writeInt(snapshot.crc32c());
-                        }
+                    } else if (this instanceof PrecheckResponse response) {
+                        out.writeLong(response.id);
+                        out.writeUTF(response.problem);
+                        out.writeBoolean(response.temporary);
+                    } else if (this instanceof GenerationRequest query) {
+                        out.writeInt(query.generation);
+                    } else if (this instanceof GenerationReport report) {
+                        report.generation.writeTo(out);
+                        Fields.snapshot(out, Optional.ofNullable(report.snapshot));
                     } else if (this instanceof Fetch fetch) {
                         out.writeLong(fetch.position);
                         out.writeLong(fetch.offset);
-                    } else if (this instanceof Chunk piece) {
-                        out.writeLong(piece.position);
-                        out.writeLong(piece.offset);
-                        Fields.bytes(out, piece.bytes);
+                    } else if (this instanceof Chunk chunk) {
+                        out.writeLong(chunk.position);
+                        out.writeLong(chunk.offset);
+                        Fields.bytes(out, chunk.bytes);
                     }
                 });
     }
@@ -139,15 +137,10 @@ sealed interface ControlMessage {
             case 1 -> new PrecheckResponse(in.readLong(), in.readUTF(), in.readBoolean());
             case 2 -> new GenerationRequest(in.readInt());
             case 3 ->
-                    new GenerationReport(
-                            Fields.generation(in), in.readBoolean() ? snapshot(in) : null);
+                    new GenerationReport(Generation.readFrom(in), Fields.snapshot(in).orElse(null));
             case 4 -> new Fetch(in.readLong(), in.readLong());
             case 5 -> new Chunk(in.readLong(), in.readLong(), Fields.bytes(in));
             default -> throw new IllegalArgumentException("kind " + kind);
         };
-    }
-
-    private static SnapshotInfo snapshot(DataInputStream in) throws IOException {
-        return new SnapshotInfo(in.readLong(), Fields.bytes(in), in.readLong(), in.readInt());
     }
 }

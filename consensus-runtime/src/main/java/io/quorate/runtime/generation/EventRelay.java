@@ -2,6 +2,7 @@ package io.quorate.runtime.generation;
 
 import io.quorate.api.EngineEvent;
 import io.quorate.api.EngineListener;
+import io.quorate.api.EngineStatus;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +34,20 @@ final class EventRelay {
         }
     }
 
-    void publish(EngineEvent event) {
+    /** Publishes an event that no engine has emitted, such as a step of an engine change. */
+    void publish(EngineEvent.Kind kind, String detail, int group, EngineStatus status) {
+        publish(
+                new EngineEvent(
+                        kind,
+                        status.node(),
+                        group,
+                        status.epoch(),
+                        status.decided(),
+                        status.leader(),
+                        detail));
+    }
+
+    private void publish(EngineEvent event) {
         for (EngineListener listener : listeners) {
             try {
                 listener.onEvent(event);

@@ -1,6 +1,10 @@
 package io.quorate.runtime.generation;
 
 import io.quorate.api.Membership;
+import io.quorate.runtime.support.Fields;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -50,6 +54,32 @@ public record Generation(
                 && settings.equals(other.settings)
                 && members.equals(other.members)
                 && start == other.start;
+    }
+
+    void writeTo(DataOutputStream out) throws IOException {
+        out.writeInt(number);
+        out.writeUTF(engine);
+        Fields.settings(out, settings);
+        out.writeLong(members.version());
+        Fields.members(out, members.members());
+        out.writeLong(start);
+        out.writeLong(lastCommand);
+        out.writeLong(versions);
+        out.writeLong(epochs);
+        out.writeUTF(origin);
+    }
+
+    static Generation readFrom(DataInputStream in) throws IOException {
+        return new Generation(
+                in.readInt(),
+                in.readUTF(),
+                Fields.settings(in),
+                new Membership(in.readLong(), Fields.members(in)),
+                in.readLong(),
+                in.readLong(),
+                in.readLong(),
+                in.readLong(),
+                in.readUTF());
     }
 
     @Override

@@ -1,297 +1,262 @@
 package io.quorate.runtime.generation;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.Channel;
-import io.quorate.api.EngineContext;
-import io.quorate.api.Envelope;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.SnapshotInfo;
+import io.quorate.api.SnapshotStore;
+import io.quorate.runtime.generation.ControlMessage.Chunk;
+import io.quorate.runtime.generation.ControlMessage.Fetch;
+import io.quorate.runtime.generation.ControlMessage.GenerationReport;
+import io.quorate.runtime.generation.ControlMessage.GenerationRequest;
+import io.quorate.runtime.transfer.SnapshotFetcher;
+import io.quorate.runtime.transfer.SnapshotSource;
+import io.quorate.runtime.transfer.TransferTimer;
 import java.io.IOException;
-import java.util.TreeSet;
+import java.util.Collection;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What nodes say to each other about generations: whether they could change to another engine, and
- * how a node that has missed a change can join. Used on the lane of the {@link Succession}.
+ * Both sides of catching up after a missed engine change. A lagging node asks its peers for their
+ * generation, fetches a snapshot from one of them, and joins that generation. The other nodes
+ * respond, and serve their snapshot. Used on the loop lane.
  */
 final class GenerationCatchUp {
 
     private static final Logger LOG = LoggerFactory.getLogger(GenerationCatchUp.class);
 
-    /** A node that knows no leader for so long asks where the others are. */
-    private static final long LOST_NANOS = 1_000_000_000L;
+    /**
+     * A node that knows no leader for this long asks for its peers' generation, and repeats that at
+     * the same interval.
+     */
+    private static final long LEADERLESS_NANOS = 1_000_000_000L;
 
-    private static final int PIECE_BYTES_MAX = 1 << 20;
-    private static final int OVERHEAD_BYTES = 1 << 10;
+    private static final long FETCH_RETRY_NANOS = 300_000_000L;
+    private static final long FETCH_TIMEOUT_NANOS = 5_000_000_000L;
+
+    /** The transfer of the snapshot with which this node will join {@code generation}. */
+    private record Transfer(Generation generation, SnapshotFetcher fetcher) {}
 
     private final GenerationFactory factory;
     private final Succession succession;
-    private final Preconditions preconditions;
-    private final StateLender lender;
-    private @Nullable Precheck inquiry;
-    private @Nullable StateFetch fetch;
-    private volatile String complaint = "";
+    private final ControlLink link;
+    private final SnapshotSource source;
+    private @Nullable Transfer transfer;
+    private volatile String obstacle = "";
 
-    /** The version of the membership for which a snapshot was requested last. */
+    /** The membership version for which this node last took a snapshot. */
     private volatile long snapshotMembers;
 
-    private long leaderNanos;
-    private long askedNanos;
+    private long leaderSeenNanos;
+    private long requestedNanos;
 
-    GenerationCatchUp(GenerationFactory factory, Succession succession, long nowNanos) {
+    GenerationCatchUp(
+            GenerationFactory factory, Succession succession, ControlLink link, long nowNanos) {
         this.factory = factory;
         this.succession = succession;
-        this.preconditions = new Preconditions(factory, succession);
-        this.leaderNanos = nowNanos;
-        this.askedNanos = nowNanos - LOST_NANOS;
-        EngineContext context = factory.context();
-        long pending = context.limits().pendingBytesMax() / 64;
-        int payload = context.transport().payloadBytesMax() - OVERHEAD_BYTES;
-        this.lender =
-                new StateLender(
-                        (int) Math.max(1, Math.min(PIECE_BYTES_MAX, Math.min(pending, payload))));
+        this.link = link;
+        this.source = new SnapshotSource(link.chunkBytes());
+        this.leaderSeenNanos = nowNanos;
+        this.requestedNanos = nowNanos - LEADERLESS_NANOS;
     }
 
-    /** What keeps this node from joining the others; empty if nothing does. */
-    String complaint() {
-        return complaint;
+    /**
+     * Why this node cannot join its peers' generation; empty if nothing prevents it. May be called
+     * on any thread.
+     */
+    String obstacle() {
+        return obstacle;
     }
 
     boolean isFetching() {
-        return fetch != null;
+        return transfer != null;
     }
 
-    void send(NodeId to, ControlMessage message) {
-        EngineContext context = factory.context();
-        Bytes payload = message.encode();
-        context.transport()
-                .send(
-                        message instanceof ControlMessage.Chunk ? Channel.BULK : Channel.MESSAGES,
-                        new Envelope(
-                                context.cluster(),
-                                context.group(),
-                                GenerationRouter.CONTROL,
-                                context.self(),
-                                to,
-                                message.kind(),
-                                payload));
-    }
-
-    void receive(Envelope envelope, long nowNanos) {
-        NodeId from = envelope.from();
-        ControlMessage message;
-        try {
-            message = ControlMessage.decode(envelope.kind(), envelope.payload());
-        } catch (IllegalArgumentException e) {
-            LOG.warn("node {} sent an invalid message: {}", from, e.getMessage());
-            return;
-        }
-        if (message instanceof ControlMessage.PrecheckRequest request) {
-            send(from, preconditions.respond(request));
-        } else if (message instanceof ControlMessage.PrecheckResponse answer) {
-            answered(from, answer);
-        } else if (message instanceof ControlMessage.GenerationRequest where) {
-            tellWhere(from, where);
-        } else if (message instanceof ControlMessage.GenerationReport here) {
-            found(from, here, nowNanos);
-        } else if (message instanceof ControlMessage.Fetch asked) {
-            Generation current = succession.chain().current();
-            send(from, lender.piece(from, asked, factory.stores().snapshots(current), nowNanos));
-        } else if (message instanceof ControlMessage.Chunk piece) {
-            take(from, piece, nowNanos);
+    /** Handles a message about catching up, and ignores all others. */
+    void receive(NodeId from, ControlMessage message, long nowNanos) {
+        if (message instanceof GenerationRequest request) {
+            reportGeneration(from, request);
+        } else if (message instanceof Fetch fetch) {
+            SnapshotStore store = factory.stores().snapshots(succession.chain().current());
+            // Positions grow across generations, so they identify a snapshot within the group.
+            Bytes bytes = source.read(from, factory.context().group(), store, fetch, nowNanos);
+            link.send(from, new Chunk(fetch.position(), fetch.offset(), bytes));
+        } else if (message instanceof GenerationReport report) {
+            onReport(from, report, nowNanos);
+        } else if (message instanceof Chunk chunk) {
+            advanceTransfer(fetcher -> fetcher.onChunk(from, chunk, nowNanos), nowNanos);
         }
     }
 
-    // ---- whether all could change ----
-
-    /** Begins to ask all members. */
-    void ask(Precheck asking) {
-        inquiry = asking;
-    }
-
-    /** The inquiry under way. */
-    @Nullable Precheck inquiry() {
-        return inquiry;
-    }
-
-    void endInquiry() {
-        inquiry = null;
-    }
-
-    private void answered(NodeId from, ControlMessage.PrecheckResponse answer) {
-        Precheck current = inquiry;
-        if (current == null || answer.id() != current.request.id()) {
-            return;
-        }
-        if (answer.problem().isEmpty()) {
-            current.agreed(from);
-        } else if (answer.temporary()) {
-            current.notYet(from, answer.problem());
-        } else {
-            inquiry = null;
-            current.refuse("node " + from + " " + answer.problem());
+    /**
+     * Handles retries and timeouts, and asks for the peers' generation if this node may have missed
+     * a change.
+     */
+    void poll(boolean hasLeader, long nowNanos) {
+        source.closeIdle(nowNanos);
+        advanceTransfer(fetcher -> {}, nowNanos);
+        leaderSeenNanos = hasLeader ? nowNanos : leaderSeenNanos;
+        boolean mayBeBehind =
+                factory.router().newestSeen() > succession.chain().current().number()
+                        || nowNanos - leaderSeenNanos >= LEADERLESS_NANOS;
+        if (transfer == null && mayBeBehind && nowNanos - requestedNanos >= LEADERLESS_NANOS) {
+            requestedNanos = nowNanos;
+            sendToPeers(
+                    factory.router().known(),
+                    new GenerationRequest(succession.active().generation().number()));
         }
     }
 
-    private void put(NodeId to, ControlMessage.PrecheckRequest request) {
-        if (to.equals(factory.context().self())) {
-            answered(to, preconditions.respond(request));
-        } else {
-            send(to, request);
-        }
-    }
-
-    // ---- how a node joins that has missed a change ----
-
-    /** Does what time brings. */
-    void act(boolean hasLeader, long nowNanos) {
-        Precheck asking = inquiry;
-        if (asking != null) {
-            asking.askAgain(nowNanos, node -> put(node, asking.request));
-        }
-        lender.endIdle(nowNanos);
-        leaderNanos = hasLeader ? nowNanos : leaderNanos;
-        StateFetch current = fetch;
-        if (current != null && current.isStuck(nowNanos)) {
-            giveUp(current);
-        } else if (current != null) {
-            current.ask(nowNanos, this::send);
-        }
-        boolean isBehind = factory.router().newestSeen() > succession.chain().current().number();
-        boolean isLost = isBehind || nowNanos - leaderNanos >= LOST_NANOS;
-        if (fetch == null && isLost && nowNanos - askedNanos >= LOST_NANOS) {
-            askedNanos = nowNanos;
-            askWhere();
-        }
-    }
-
-    private void askWhere() {
-        TreeSet<NodeId> others = new TreeSet<>();
-        factory.router().known().forEach(member -> others.add(member.id()));
-        others.remove(factory.context().self());
-        ControlMessage where =
-                new ControlMessage.GenerationRequest(succession.active().generation().number());
-        others.forEach(node -> send(node, where));
-    }
-
-    /** Tells the members that this node no longer needs their old engines. */
-    void announce(Generation begun) {
-        begun.members().members().stream()
+    private void sendToPeers(Collection<Member> members, ControlMessage message) {
+        members.stream()
                 .map(Member::id)
-                .filter(node -> !node.equals(factory.context().self()))
-                .forEach(node -> send(node, new ControlMessage.GenerationReport(begun, null)));
+                .filter(node -> !node.equals(link.self()))
+                .forEach(node -> link.send(node, message));
     }
 
-    private void tellWhere(NodeId to, ControlMessage.GenerationRequest asked) {
+    // ---- the node that is up to date ----
+
+    /**
+     * Notifies the members that this node has started a generation, and no longer needs their old
+     * engines.
+     */
+    void announce(Generation started) {
+        sendToPeers(started.members().members(), new GenerationReport(started, null));
+    }
+
+    private void reportGeneration(NodeId to, GenerationRequest request) {
         Generation current = succession.chain().current();
-        if (current.number() > asked.generation()) {
-            // The old engine's log, while it is there, is the cheaper way to catch up.
-            boolean lends = succession.chain().earlier().isEmpty() && namesPresentMembers();
-            SnapshotInfo snapshot =
-                    lends && factory.stores().snapshotOf(current).isPresent()
-                            ? factory.stores().snapshots(current).transferable().orElse(null)
-                            : null;
-            send(to, new ControlMessage.GenerationReport(current, snapshot));
+        if (current.number() > request.generation()) {
+            // While the old engine's log exists, catching up from it is cheaper than a snapshot.
+            boolean offers =
+                    succession.chain().earlier().isEmpty() && ensureSnapshotHasCurrentMembers();
+            Optional<SnapshotInfo> snapshot =
+                    offers
+                            ? SnapshotSource.offer(
+                                    factory.stores().snapshots(current), current.start() + 1)
+                            : Optional.empty();
+            link.send(to, new GenerationReport(current, snapshot.orElse(null)));
         }
     }
 
-    /** A node that joins finds its peers in the snapshot, so other members need a new one. */
-    private boolean namesPresentMembers() {
-        RunningGeneration running = succession.active();
-        long version = running.status().membership().version();
-        if (version == running.generation().versions() + running.generation().members().version()
+    /**
+     * Starts a snapshot if the membership has changed, because a joining node finds its peers in
+     * the snapshot.
+     *
+     * @return whether the stored snapshot already has the current members
+     */
+    private boolean ensureSnapshotHasCurrentMembers() {
+        RunningGeneration active = succession.active();
+        long version = active.status().membership().version();
+        if (version == active.generation().versions() + active.generation().members().version()
                 || version == snapshotMembers) {
             return true;
         }
-        running.engine().snapshot().whenComplete((position, failure) -> snapshotMembers = version);
+        active.engine().snapshot().whenComplete((position, failure) -> snapshotMembers = version);
         return false;
     }
 
-    private void found(NodeId from, ControlMessage.GenerationReport here, long nowNanos) {
-        Generation later = here.generation();
-        SnapshotInfo snapshot = here.snapshot();
-        succession.reached(from, later.number());
-        if (!isAhead(later) || snapshot == null || fetch != null) {
+    // ---- the node that is behind ----
+
+    private void onReport(NodeId from, GenerationReport report, long nowNanos) {
+        Generation later = report.generation();
+        SnapshotInfo snapshot = report.snapshot();
+        succession.onPeerStarted(from, later.number());
+        if (transfer != null || snapshot == null || !succession.canJoin(later)) {
+            return;
+        }
+        if (snapshot.position() <= later.start()
+                || later.number() >= GenerationStorage.GENERATIONS_MAX) {
+            LOG.warn(
+                    "node {} sent an invalid offer: position {} of {}",
+                    from,
+                    snapshot.position(),
+                    later);
             return;
         }
         if (factory.engines().find(later.engine()).isEmpty()) {
-            complaint =
+            obstacle =
                     "the others are in "
                             + later
                             + ", and this node does not have that engine; add its jar to the class"
                             + " path";
             return;
         }
-        complaint = "";
+        obstacle = "";
         if (factory.stores()
                 .snapshotOf(later)
                 .filter(own -> own.position() >= snapshot.position())
                 .isPresent()) {
-            // It was received before a crash.
+            // The snapshot was already fetched before a crash.
             succession.join(later);
-            return;
+        } else {
+            startTransfer(from, later, snapshot, nowNanos);
         }
+    }
+
+    private void startTransfer(
+            NodeId from, Generation later, SnapshotInfo snapshot, long nowNanos) {
         try {
-            fetch =
-                    new StateFetch(
-                            from, later, snapshot, factory.stores().snapshots(later), nowNanos);
-            completeOrAsk(fetch, nowNanos);
+            transfer =
+                    new Transfer(
+                            later,
+                            new SnapshotFetcher(
+                                    from,
+                                    snapshot,
+                                    factory.stores().snapshots(later),
+                                    new TransferTimer(
+                                            FETCH_RETRY_NANOS, FETCH_TIMEOUT_NANOS, nowNanos),
+                                    (position, offset) ->
+                                            link.send(from, new Fetch(position, offset))));
         } catch (IOException e) {
             LOG.warn("the state of {} cannot be received: {}", later, e.getMessage());
         }
+        advanceTransfer(fetcher -> {}, nowNanos);
     }
 
-    private void take(NodeId from, ControlMessage.Chunk piece, long nowNanos) {
-        StateFetch current = fetch;
+    private interface FetcherStep {
+        void run(SnapshotFetcher fetcher) throws IOException;
+    }
+
+    /**
+     * Runs a step of the transfer, if there is one, and joins the generation once its snapshot is
+     * stored.
+     */
+    private void advanceTransfer(FetcherStep step, long nowNanos) {
+        Transfer current = transfer;
         if (current == null) {
             return;
         }
-        if (!isAhead(current.generation)) {
-            giveUp(current);
+        if (!succession.canJoin(current.generation)) {
+            // This node has caught up through its log, and an engine may now use that store.
+            abortTransfer();
             return;
         }
         try {
-            if (current.take(from, piece, nowNanos)) {
-                completeOrAsk(current, nowNanos);
-            } else if (current.isOver(from, piece)) {
-                giveUp(current);
+            step.run(current.fetcher);
+            if (current.fetcher.poll(nowNanos)) {
+                transfer = null;
+                succession.join(current.generation);
             }
         } catch (IOException e) {
             LOG.warn("the state of {} cannot be received: {}", current.generation, e.getMessage());
-            giveUp(current);
+            abortTransfer();
         }
     }
 
-    private void completeOrAsk(StateFetch current, long nowNanos) throws IOException {
-        if (!current.isComplete()) {
-            current.ask(nowNanos, this::send);
-            return;
+    private void abortTransfer() {
+        if (transfer != null) {
+            transfer.fetcher.close();
+            transfer = null;
         }
-        fetch = null;
-        current.publish();
-        succession.join(current.generation);
     }
 
-    /** Whether this node neither takes part in a generation nor is about to. */
-    private boolean isAhead(Generation later) {
-        return later.number() > succession.active().generation().number()
-                && later.number() >= succession.chain().current().number()
-                && !succession.isBeginning();
-    }
-
-    private void giveUp(StateFetch given) {
-        fetch = null;
-        given.close();
-    }
-
-    /** After the lanes ended. */
+    /** Closes all transfers. Call it after the lanes are closed. */
     void close() {
-        lender.close();
-        if (fetch != null) {
-            fetch.close();
-        }
+        source.close();
+        abortTransfer();
     }
 }

@@ -1,8 +1,12 @@
 package io.quorate.runtime.generation;
 
+import static io.quorate.runtime.Invariant.check;
+
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
+import io.quorate.runtime.Invariant;
+import io.quorate.runtime.support.Fields;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +35,41 @@ record GenerationChain(Generation current, List<Generation> earlier) {
 
     /** This chain with {@code next} as its current generation. */
     GenerationChain followedBy(Generation next) {
+        check(next.number() == current.number() + 1, "%s follows %s", next, current);
+        check(next.start() > current.start(), "positions go back from %s to %s", current, next);
+        check(
+                next.epochs() >= current.epochs() && next.versions() >= current.versions(),
+                "epochs go from %d to %d, and membership versions from %d to %d: neither may decrease",
+                current.epochs(),
+                next.epochs(),
+                current.versions(),
+                next.versions());
         return new GenerationChain(next, all());
+    }
+
+    Generation oldest() {
+        return earlier.isEmpty() ? current : earlier.get(0);
+    }
+
+    /** The stored description of a generation that a replay has reached again. */
+    Generation storedVersionOf(Generation replayed) {
+        return all().stream()
+                .filter(replayed::isSameAs)
+                .findFirst()
+                .orElseThrow(
+                        () ->
+                                Invariant.violation(
+                                        replayed + " differs from the generation in " + this));
+    }
+
+    /** Checks that a replay from the oldest generation reaches the current one. */
+    void checkInvariants() {
+        check(
+                oldest().number() + earlier.size() == current.number(),
+                "%d generations lead from number %d to %d",
+                earlier.size(),
+                oldest().number(),
+                current.number());
     }
 
     /** All generations of the chain, oldest first. */
@@ -72,10 +110,10 @@ record GenerationChain(Generation current, List<Generation> earlier) {
         return Fields.write(
                 out -> {
                     out.writeByte(VERSION);
-                    Fields.generation(out, current);
+                    current.writeTo(out);
                     out.writeInt(earlier.size());
-                    for (Generation former : earlier) {
-                        Fields.generation(out, former);
+                    for (Generation generation : earlier) {
+                        generation.writeTo(out);
                     }
                 });
     }
@@ -88,10 +126,10 @@ record GenerationChain(Generation current, List<Generation> earlier) {
                     if (version != VERSION) {
                         throw new IllegalArgumentException("version " + version);
                     }
-                    Generation current = Fields.generation(in);
+                    Generation current = Generation.readFrom(in);
                     List<Generation> earlier = new ArrayList<>();
                     for (int left = Fields.count(in); left > 0; left--) {
-                        earlier.add(Fields.generation(in));
+                        earlier.add(Generation.readFrom(in));
                     }
                     return new GenerationChain(current, earlier);
                 });

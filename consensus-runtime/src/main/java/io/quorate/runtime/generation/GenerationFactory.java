@@ -1,5 +1,7 @@
 package io.quorate.runtime.generation;
 
+import static io.quorate.runtime.Invariant.check;
+
 import io.quorate.api.Beginning;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
@@ -10,6 +12,7 @@ import io.quorate.api.Membership;
 import io.quorate.api.ReplicaLog;
 import io.quorate.api.Settings;
 import io.quorate.api.SnapshotStore;
+import io.quorate.runtime.support.Fields;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -118,6 +121,10 @@ record GenerationFactory(
      * @throws IOException if writing fails; the call can be retried
      */
     void createStorage(Generation generation) throws IOException {
+        check(
+                generation.number() > 0 && generation.number() < GenerationStorage.GENERATIONS_MAX,
+                "the storage of generation %d would overwrite other data",
+                generation.number());
         Beginning beginning =
                 provider(generation.engine())
                         .beginning(generation.start(), generation.members(), settings(generation));

@@ -1,5 +1,7 @@
 package io.quorate.runtime.generation;
 
+import static io.quorate.runtime.Invariant.check;
+
 import io.quorate.api.Bytes;
 import io.quorate.api.Decision;
 import io.quorate.api.Membership;
@@ -113,6 +115,18 @@ final class GenerationMachine implements StateMachine {
 
     @Override
     public List<Bytes> apply(List<Decision> decisions) {
+        long first = decisions.get(0).position();
+        check(
+                first > lastPosition,
+                "position %d is applied after position %d",
+                first,
+                lastPosition);
+        check(
+                first > generation.start(),
+                "generation %d applies position %d, but starts after %d",
+                generation.number(),
+                first,
+                generation.start());
         List<Bytes> results =
                 isOpen() && !hasSeal(decisions)
                         ? applyToState(decisions)
@@ -157,6 +171,18 @@ final class GenerationMachine implements StateMachine {
     }
 
     private List<Bytes> applyToState(List<Decision> decisions) {
+        long first = decisions.get(0).position();
+        check(
+                isOpen(),
+                "position %d reaches the state after generation %d was closed",
+                first,
+                generation.number());
+        check(
+                containsHistory(lastCommand, generation),
+                "position %d is applied to a state at %d, which lacks commands up to %d",
+                first,
+                lastCommand,
+                generation.lastCommand());
         lastCommand = decisions.get(decisions.size() - 1).position();
         return state.apply(generation.epochs() == 0 ? decisions : withEpochs(decisions));
     }
@@ -188,6 +214,17 @@ final class GenerationMachine implements StateMachine {
         if (seal instanceof Seal.Open open
                 && closed != null
                 && open.closedAt() == closed.position()) {
+            long contained = state.lastApplied();
+            check(
+                    contained < closed.position(),
+                    "the state is at position %d, so a restart would miss the seal at %d",
+                    contained,
+                    closed.position());
+            check(
+                    contained >= lastCommand,
+                    "the state is handed over at position %d, but had reached %d",
+                    contained,
+                    lastCommand);
             Generation following = following(closed, open, position);
             next = following;
             listener.opened(closed, following);
@@ -231,7 +268,18 @@ final class GenerationMachine implements StateMachine {
         if (next != null) {
             throw new IOException(generation + " has ended, and takes no snapshot");
         }
+        check(
+                position > generation.start(),
+                "the placeholder snapshot at position %d of generation %d would replace the state",
+                position,
+                generation.number());
         state.restore(position, in);
+        long restored = state.lastApplied();
+        check(
+                restored == position,
+                "the state machine has restored a snapshot at position %d, but reports position %d",
+                position,
+                restored);
         closing = null;
         lastPosition = position;
         lastCommand = position;

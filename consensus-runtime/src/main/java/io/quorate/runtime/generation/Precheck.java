@@ -20,16 +20,16 @@ import java.util.stream.Collectors;
  */
 final class Precheck {
 
-    static final long PATIENCE_NANOS = 5_000_000_000L;
-    private static final long REPEAT_NANOS = 200_000_000L;
+    static final long TIMEOUT_NANOS = 5_000_000_000L;
+    private static final long RETRY_NANOS = 200_000_000L;
 
     final ControlMessage.PrecheckRequest request;
     final List<NodeId> asked;
     final CompletableFuture<Generation> outcome;
-    private final TreeSet<NodeId> silent;
+    private final TreeSet<NodeId> unconfirmed;
     private final Map<NodeId, String> temporaryProblems = new TreeMap<>();
     private final long deadlineNanos;
-    private long nextNanos;
+    private long nextSendNanos;
 
     /**
      * @param gone the members whose confirmation is not required
@@ -44,46 +44,46 @@ final class Precheck {
         this.outcome = outcome;
         this.asked = new ArrayList<>();
         request.members().members().forEach(member -> asked.add(member.id()));
-        this.silent = new TreeSet<>(asked);
+        this.unconfirmed = new TreeSet<>(asked);
 
-        silent.removeAll(gone);
-        this.deadlineNanos = nowNanos + PATIENCE_NANOS;
-        this.nextNanos = nowNanos;
+        unconfirmed.removeAll(gone);
+        this.deadlineNanos = nowNanos + TIMEOUT_NANOS;
+        this.nextSendNanos = nowNanos;
     }
 
-    boolean isAnswered() {
-        return silent.isEmpty();
+    boolean isConfirmed() {
+        return unconfirmed.isEmpty();
     }
 
-    boolean isLate(long nowNanos) {
+    boolean isTimedOut(long nowNanos) {
         return nowNanos - deadlineNanos >= 0;
     }
 
-    void askAgain(long nowNanos, Consumer<NodeId> ask) {
-        if (nowNanos - nextNanos >= 0) {
-            nextNanos = nowNanos + REPEAT_NANOS;
-            List.copyOf(silent).forEach(ask);
+    void sendIfDue(long nowNanos, Consumer<NodeId> send) {
+        if (nowNanos - nextSendNanos >= 0) {
+            nextSendNanos = nowNanos + RETRY_NANOS;
+            List.copyOf(unconfirmed).forEach(send);
         }
     }
 
     /** Records that a member can run the engine. */
-    void agreed(NodeId node) {
-        silent.remove(node);
+    void onConfirmed(NodeId node) {
+        unconfirmed.remove(node);
     }
 
     /** Records a member's temporary problem. The request to that member is retried. */
-    void notYet(NodeId node, String problem) {
+    void onTemporaryProblem(NodeId node, String problem) {
         temporaryProblems.put(node, problem);
     }
 
     /** Lists the members that have not confirmed, each with the likely reason. */
-    String whoIsSilent(List<PeerLink> links) {
-        return silent.stream()
-                .map(node -> "node " + node + " " + whySilent(node, links))
+    String describeUnconfirmed(List<PeerLink> links) {
+        return unconfirmed.stream()
+                .map(node -> "node " + node + " " + likelyReason(node, links))
                 .collect(Collectors.joining("; "));
     }
 
-    private String whySilent(NodeId node, List<PeerLink> links) {
+    private String likelyReason(NodeId node, List<PeerLink> links) {
         if (temporaryProblems.containsKey(node)) {
             return temporaryProblems.get(node) + "; try again later";
         }

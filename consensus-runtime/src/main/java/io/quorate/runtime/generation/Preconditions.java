@@ -36,7 +36,7 @@ final class Preconditions {
         if (request.generation() != current.number()) {
             return Optional.of("is in " + current + ", not in generation " + request.generation());
         }
-        if (!succession.isSettled()) {
+        if (succession.step() != ChangeStep.NONE) {
             return Optional.of("has not completed the previous change, which takes a snapshot");
         }
         return Optional.empty();

@@ -3,6 +3,7 @@ package io.quorate.runtime.generation;
 import io.quorate.api.Bytes;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
+import io.quorate.runtime.support.Fields;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.util.List;

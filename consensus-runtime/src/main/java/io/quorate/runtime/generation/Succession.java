@@ -1,426 +1,416 @@
 package io.quorate.runtime.generation;
 
+import static io.quorate.runtime.Invariant.check;
+
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
-import io.quorate.api.EngineStatus;
-import io.quorate.api.Member;
 import io.quorate.api.NodeId;
-import io.quorate.api.ProposalResult;
 import io.quorate.api.StateMachine;
-import io.quorate.runtime.Invariant;
 import io.quorate.runtime.generation.GenerationMachine.Closing;
 import io.quorate.runtime.host.Lanes;
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets one generation follow the other on this node. Each step can be repeated after a crash, and
- * what is half done does not count.
+ * The state machine that takes this node from one generation to the next: steps 3 to 7 of
+ * GENERATIONS.md, with one {@link ChangePhase} for each. Every step can be repeated after a crash
+ * or on a full disk, and a partly completed step has no effect.
  *
- * <p>Used on its own loop lane, which may block, but for {@link #start}.
+ * <p>Used on the loop lane of the {@link SwitchableEngine}, which it may block on disk I/O. Only
+ * {@link #start} and {@link #close} run on other threads.
  */
 final class Succession implements GenerationMachine.Listener {
 
     private static final Logger LOG = LoggerFactory.getLogger(Succession.class);
 
-    /** How long a generation that is closed waits for its leader to open the next one. */
-    private static final long PATIENCE_NANOS = 1_000_000_000L;
+    /** The delay before a step that failed on the disk is retried. */
+    private static final long RETRY_NANOS = 1_000_000_000L;
 
-    private static final long SNAPSHOT_NANOS = 500_000_000L;
-
-    /**
-     * How long the old engine waits at least for members that have not begun the new generation.
-     */
-    private static final long GRACE_NANOS = 1_000_000_000L;
-
-    /** What the succession needs of the engine around it. All are told on the lane. */
+    /** Callbacks to the {@link SwitchableEngine}. */
     interface Host {
-        /** This engine is about to be started. */
-        void starts(RunningGeneration running);
+        /** Called before an engine is started. */
+        void onStarting(RunningGeneration running);
 
-        /** This engine serves the group from now on. */
-        void serves(RunningGeneration running);
+        /** Called when an engine has started, and must receive all requests from now on. */
+        void onServing(RunningGeneration running);
 
-        /** A change was called off. */
-        void reopened(Closing closing, String reason);
+        /** Called when a {@link Seal.Reopen} has cancelled a change. */
+        void onCancelled(Closing closing, String reason);
 
-        /** Something is to be done: {@link #act} is to be called now, and again soon. */
-        void look();
+        /** Calls {@link Succession#poll} at once, and schedules the next call. */
+        void pollNow();
 
-        /** For people. */
-        void tell(String what);
+        /** Publishes an event for the operator. */
+        void publish(String detail);
 
-        /** The node cannot go on. */
-        void failed(ConsensusError why);
+        /** Stops the replica permanently. */
+        void fail(ConsensusError why);
     }
 
     private final GenerationFactory factory;
     private final StateMachine state;
-    private final Lanes lanes;
+    private final Lanes clock;
+    private final Executor loop;
     private final Host host;
+    private final RunningEngines engines;
+    private final Retirement retirement;
 
-    /** All engines that were started and not closed. */
-    private final Set<RunningGeneration> started = ConcurrentHashMap.newKeySet();
+    private ChangePhase phase = ChangePhase.NEW;
 
-    /** The newest generation that each peer has reported. */
-    private final Map<NodeId, Integer> reached = new HashMap<>();
+    /**
+     * The generation to start while the phase is a switching one; otherwise the active generation.
+     */
+    private Generation target;
 
+    /** The chain as it is durably stored. */
     private GenerationChain chain;
 
-    private @Nullable RunningGeneration active;
-    private @Nullable RunningGeneration former;
+    /** Proposes to the active engine; null in {@link ChangePhase#NEW}. */
+    private @Nullable SealProposer seals;
 
-    /** The generation that is to begin here. */
-    private @Nullable Generation awaited;
-
-    private boolean isProposing;
-    private boolean isSnapshotting;
-    private long servedNanos;
-    private long closedNanos;
     private long retryNanos;
-    private long snapshotNanos;
 
-    Succession(GenerationFactory factory, Lanes lanes, Host host) {
+    /**
+     * @param loop runs a task on the loop lane of {@code lanes}, and then checks the invariants
+     */
+    Succession(GenerationFactory factory, Lanes lanes, Executor loop, Host host) {
         this.factory = factory;
         this.state = factory.context().stateMachine();
-        this.lanes = lanes;
+        this.clock = lanes;
+        this.loop = loop;
         this.host = host;
+        this.engines = new RunningEngines(factory.stores(), lanes);
+        this.retirement = new Retirement(factory, loop);
+        this.target = Generation.first(factory.first(), factory.context().initialMembers());
+        this.chain = GenerationChain.from(target);
         this.retryNanos = lanes.nanoTime();
-        this.chain =
-                GenerationChain.from(
-                        Generation.first(factory.first(), factory.context().initialMembers()));
     }
 
-    // ---- the start ----
-
-    /** Goes on where the last life of the node has ended. */
+    /** Resumes from the stored chain after a restart. */
     void start() {
-        GenerationChain noted = GenerationChain.read(factory.stores()).orElse(chain);
-        chain = noted;
-        Generation current = noted.current();
-        // If the state was set back, an engine before knows what it lacks.
-        Generation newest = newestWithState(noted);
-        serve(newest);
-        if (newest.equals(current) && !noted.earlier().isEmpty() && !hasSnapshot(current)) {
-            helpOthers(noted.earlier().get(noted.earlier().size() - 1), current);
+        chain = GenerationChain.read(factory.stores()).orElse(chain);
+        // After a rollback of the state, start an earlier engine: its log has the missing commands.
+        target = newestWithState();
+        startEngine();
+        if (isRetiring() && !hasSnapshot(target)) {
+            Generation ended = chain.earlier().get(chain.earlier().size() - 1);
+            engines.startPrevious(
+                    factory.createEngine(
+                            ended, GenerationMachine.ended(state, ended, target, this)));
         }
-        if (current.number() > 0) {
-            lanes.background(() -> releaseAllBut(noted));
+        // A crash may have interrupted the release of dropped generations.
+        for (int number = 0; number < chain.oldest().number(); number++) {
+            engines.release(number, chain);
         }
     }
 
-    /** The newest generation whose beginning the state contains, or can be given by a snapshot. */
-    private Generation newestWithState(GenerationChain noted) {
-        List<Generation> all = noted.all();
+    /**
+     * The newest stored generation that {@link #hasStateFor} allows to start, or else the oldest
+     * one.
+     */
+    private Generation newestWithState() {
+        List<Generation> all = chain.all();
         int newest = all.size() - 1;
-        while (newest > 0 && !hasSnapshot(all.get(newest)) && !containsHistory(all.get(newest))) {
+        while (newest > 0 && !hasStateFor(all.get(newest))) {
             newest--;
         }
         return all.get(newest);
     }
 
-    private boolean containsHistory(Generation generation) {
-        return GenerationMachine.containsHistory(state.lastApplied(), generation);
+    /**
+     * Whether the state contains all commands before {@code generation}, or can be restored from a
+     * snapshot that does.
+     */
+    private boolean hasStateFor(Generation generation) {
+        return hasSnapshot(generation)
+                || GenerationMachine.containsHistory(state.lastApplied(), generation);
     }
 
     private boolean hasSnapshot(Generation generation) {
         return factory.stores().snapshotOf(generation).isPresent();
     }
 
-    private void helpOthers(Generation before, Generation current) {
-        RunningGeneration helping =
-                factory.createEngine(before, GenerationMachine.ended(state, before, current, this));
-        run(helping);
-        former = helping;
-    }
-
-    private void serve(Generation generation) {
-        GenerationMachine machine =
-                new GenerationMachine(state, generation, this, state.lastApplied());
-        RunningGeneration running = factory.createEngine(generation, machine);
-        host.starts(running);
-        run(running);
-        former = active;
-        active = running;
-        isProposing = false;
-        isSnapshotting = false;
-        servedNanos = lanes.nanoTime();
-        snapshotNanos = servedNanos - SNAPSHOT_NANOS;
-        host.serves(running);
-    }
-
-    private void run(RunningGeneration running) {
-        started.add(running);
-        try {
-            running.engine().start();
-        } catch (RuntimeException e) {
-            started.remove(running);
-            running.engine().close();
-            throw e;
-        }
-    }
-
     RunningGeneration active() {
-        return Objects.requireNonNull(active);
+        return engines.active();
     }
 
     GenerationChain chain() {
         return chain;
     }
 
-    /** Whether the present generation is complete here, and nothing is left of the one before. */
-    boolean isSettled() {
-        return chain.earlier().isEmpty() && awaited == null && active().machine().isOpen();
+    /**
+     * The progress of the change, as far as this class knows it. {@link ChangeStep#NONE} means that
+     * this node is ready for another change.
+     */
+    ChangeStep step() {
+        if (phase.isSwitching() || !active().machine().isOpen()) {
+            return ChangeStep.SEALED;
+        }
+        return chain.earlier().isEmpty() ? ChangeStep.NONE : ChangeStep.COMPLETING;
     }
 
-    /** A peer takes part in this generation. */
-    void reached(NodeId peer, int generation) {
-        reached.merge(peer, generation, Math::max);
+    /** Records that a peer has started a generation. */
+    void onPeerStarted(NodeId peer, int generation) {
+        retirement.onPeerStarted(peer, generation);
     }
 
-    /** Whether the next generation is about to begin. */
-    boolean isBeginning() {
-        return awaited != null;
+    // ---- the phase ----
+
+    private void moveTo(ChangePhase next) {
+        check(phase.canMoveTo(next), "%s moves from phase %s to %s", target, phase, next);
+        phase = next;
+        if (next == ChangePhase.SEALED) {
+            seals().onSealed(clock.nanoTime());
+        }
     }
 
-    // ---- what the state machine sees, on the apply lane of an engine ----
+    /**
+     * Follows the active engine's state machine, which closes and reopens the generation on the
+     * apply thread.
+     */
+    private void updatePhase() {
+        if (phase.isSwitching()) {
+            return;
+        }
+        ChangePhase next = phaseOfActiveEngine();
+        if (next != phase) {
+            moveTo(next);
+        }
+    }
+
+    private ChangePhase phaseOfActiveEngine() {
+        if (!active().machine().isOpen()) {
+            return ChangePhase.SEALED;
+        }
+        if (chain.earlier().isEmpty()) {
+            return ChangePhase.SERVING;
+        }
+        return isRetiring() ? ChangePhase.RETIRING : ChangePhase.REPLAYING;
+    }
+
+    /**
+     * Whether earlier generations are stored although the newest one serves. A lagging node may
+     * apply the next {@link Seal.Close} meanwhile.
+     */
+    private boolean isRetiring() {
+        return !chain.earlier().isEmpty()
+                && active().generation().number() == chain.current().number();
+    }
+
+    private SealProposer seals() {
+        return Objects.requireNonNull(seals);
+    }
+
+    /** Checks the rules that hold between any two tasks of the loop lane. Uses no I/O. */
+    void checkInvariants() {
+        if (phase == ChangePhase.NEW) {
+            return;
+        }
+        chain.checkInvariants();
+        Generation serving = active().generation();
+        if (phase == ChangePhase.STARTING_ENGINE) {
+            check(
+                    chain.has(target.number()),
+                    "%s is about to start, but is not in %s",
+                    target,
+                    chain);
+        } else if (phase.isSwitching()) {
+            check(
+                    active().machine().isOver(),
+                    "%s is prepared before %s has ended",
+                    target,
+                    serving);
+            check(
+                    !chain.has(target.number()),
+                    "%s is in %s before phase %s is done",
+                    target,
+                    chain,
+                    phase);
+        } else {
+            check(
+                    target.equals(serving),
+                    "%s is never started, and %s serves in phase %s",
+                    target,
+                    serving,
+                    phase);
+            engines.checkInvariants(chain);
+        }
+    }
+
+    // ---- seals, reported on the apply thread of an engine ----
 
     @Override
     public void closed(Closing closing) {
-        lanes.loop(
+        loop.execute(
                 () -> {
-                    closedNanos = lanes.nanoTime();
-                    host.tell("closed, to be followed by engine " + closing.order().engine());
-                    host.look();
+                    host.publish("closed, to be followed by engine " + closing.order().engine());
+                    host.pollNow();
                 });
     }
 
     @Override
     public void reopened(Closing closing, String reason) {
-        lanes.loop(() -> host.reopened(closing, reason));
+        loop.execute(() -> host.onCancelled(closing, reason));
     }
 
     @Override
     public void opened(Closing closing, Generation next) {
-        lanes.loop(
-                () -> {
-                    boolean isNext = next.number() == active().generation().number() + 1;
-                    if (isNext && awaited == null) {
-                        spreadEnd();
-                        awaited = next;
-                        host.look();
-                    }
-                });
+        loop.execute(() -> onOpened(next));
     }
 
-    /**
-     * Followers learn of a decision with the next proposal, or else only with the next heartbeat.
-     */
-    private void spreadEnd() {
-        if (active().engine().status().leading()) {
-            propose(active(), new Seal.Blank());
-        }
-    }
-
-    // ---- the steps, each of which may be tried again ----
-
-    /** Does what is due. */
-    void act() {
-        if (lanes.nanoTime() - retryNanos < 0) {
+    private void onOpened(Generation next) {
+        if (phase.isSwitching() || next.number() != active().generation().number() + 1) {
+            // This node has meanwhile joined with a peer's snapshot.
             return;
         }
-        if (awaited != null) {
-            begin(awaited);
-        } else {
-            end();
-            settle();
-        }
+        // Followers learn of Open with the next proposal, which is sooner than the next heartbeat.
+        seals().proposeBlank();
+        updatePhase();
+        boolean isRecorded = chain.has(next.number());
+        target = isRecorded ? chain.storedVersionOf(next) : next;
+        moveTo(isRecorded ? ChangePhase.STARTING_ENGINE : ChangePhase.CREATING_STORAGE);
+        host.pollNow();
     }
 
-    /** Proposes the end of a generation that is closed. */
-    private void end() {
-        RunningGeneration running = active();
-        Closing closing = running.machine().closing();
-        if (closing == null || running.machine().isOver() || isProposing) {
+    // ---- the steps ----
+
+    /** Performs the steps that are due. */
+    void poll() {
+        updatePhase();
+        long now = clock.nanoTime();
+        if (now - retryNanos < 0) {
             return;
         }
-        EngineStatus status = running.status();
-        boolean isDue = lanes.nanoTime() - closedNanos > PATIENCE_NANOS;
-        // The members in it are those in force when as much was decided.
-        boolean isRecent = Math.min(status.decided(), status.applied()) >= closing.position();
-        if (!isRecent && status.leading()) {
-            // An engine without work may be slow to renew its status.
-            propose(running, new Seal.Blank());
-        }
-        if (!isRecent || !(status.leading() || isDue)) {
+        if (phase.isSwitching()) {
+            attempt("start " + target, this::switchEngines);
             return;
         }
-        closedNanos = lanes.nanoTime();
-        propose(running, ending(closing, status));
-    }
-
-    private void propose(RunningGeneration running, Seal seal) {
-        isProposing = true;
-        running.engine()
-                .propose(seal.encode())
-                .whenComplete((result, failure) -> lanes.loop(() -> proposed(result)));
-    }
-
-    private void proposed(@Nullable ProposalResult result) {
-        isProposing = false;
-        if (result instanceof ProposalResult.Decided) {
-            host.look();
+        if (phase == ChangePhase.SEALED) {
+            seals().proposeEndingIfDue(now);
+        }
+        if (isRetiring() && retirement.poll(active(), seals(), now)) {
+            attempt("drop " + chain.earlier(), this::dropEarlierGenerations);
         }
     }
 
-    /** No command counts any more, so every change of members that was confirmed is in force. */
-    private static Seal ending(Closing closing, EngineStatus status) {
-        for (Member member : status.membership().members()) {
-            if (!closing.order().asked().contains(member.id())) {
-                return new Seal.Reopen(
-                        closing.position(),
-                        "node " + member.id() + " has become a member meanwhile");
-            }
+    /** Steps 4 to 6, from the current phase on. */
+    private void switchEngines() throws IOException {
+        boolean campaigns =
+                phase != ChangePhase.STARTING_ENGINE && active().engine().status().leading();
+        if (phase == ChangePhase.CREATING_STORAGE) {
+            createStorage(target);
+            moveTo(ChangePhase.RECORDING);
         }
-        return new Seal.Open(
-                closing.position(),
-                status.membership().members(),
-                status.membership().version() + 1,
-                status.epoch());
-    }
-
-    private void begin(Generation next) {
-        tryTo(
-                "begin " + next,
-                () -> {
-                    boolean isFirst = !chain.has(next.number());
-                    boolean leads = active().engine().status().leading();
-                    if (isFirst) {
-                        claimStorage();
-                        factory.createStorage(next);
-                        note(chain.followedBy(next));
-                    }
-                    Generation begun = noted(next);
-                    retire(former);
-                    former = null;
-                    serve(begun);
-                    awaited = null;
-                    if (isFirst && leads) {
-                        active().engine().campaign();
-                    }
-                    if (chain.earlier().isEmpty()) {
-                        retire(former);
-                        former = null;
-                    }
-                });
-    }
-
-    /** The generation as this node has noted it. */
-    private Generation noted(Generation begun) {
-        for (Generation noted : chain.all()) {
-            if (noted.isSameAs(begun)) {
-                return noted;
-            }
+        if (phase == ChangePhase.RECORDING) {
+            store(chain.followedBy(target));
+            moveTo(ChangePhase.STARTING_ENGINE);
         }
-        throw Invariant.violation(begun + " was initialized differently before: " + chain);
-    }
-
-    /**
-     * Gives up the generations before as soon as the present engine has a snapshot: from then on no
-     * crash sets the state back to where that generation is needed, and nodes that have missed its
-     * end can begin with the snapshot.
-     */
-    private void settle() {
-        List<Generation> earlier = chain.earlier();
-        Generation current = chain.current();
-        if (earlier.isEmpty() || active().generation().number() != current.number()) {
-            return;
+        check(
+                hasStateFor(target),
+                "%s starts without a snapshot on a state that lacks commands up to position %d",
+                target,
+                target.lastCommand());
+        engines.closePrevious(chain);
+        startEngine();
+        if (campaigns) {
+            active().engine().campaign();
         }
-        if (!hasSnapshot(current)) {
-            takeSnapshot(active());
-        } else if (haveAllBegun(current) || lanes.nanoTime() - servedNanos > GRACE_NANOS) {
-            tryTo(
-                    "give up " + earlier,
-                    () -> {
-                        note(GenerationChain.from(current));
-                        retire(former);
-                        former = null;
-                        lanes.background(() -> earlier.forEach(one -> release(one.number())));
-                    });
+        if (chain.earlier().isEmpty()) {
+            engines.closePrevious(chain);
         }
     }
 
-    private boolean haveAllBegun(Generation current) {
-        return current.members().members().stream()
-                .map(Member::id)
-                .filter(node -> !node.equals(factory.context().self()))
-                .allMatch(node -> reached.getOrDefault(node, 0) >= current.number());
+    private void createStorage(Generation generation) throws IOException {
+        if (chain.current().number() == 0) {
+            // Renaming keeps older builds out, but loses the first engine's name, so save it first.
+            store(chain);
+            factory.stores().shared().rename(StoredGroup.CHANGED);
+        }
+        factory.createStorage(generation);
     }
 
-    private void takeSnapshot(RunningGeneration running) {
-        if (isSnapshotting || lanes.nanoTime() - snapshotNanos < SNAPSHOT_NANOS) {
-            return;
-        }
-        EngineStatus status = running.engine().status();
-        if (status.applied() > running.generation().start()) {
-            isSnapshotting = true;
-            snapshotNanos = lanes.nanoTime();
-            running.engine()
-                    .snapshot()
-                    .whenComplete((done, why) -> lanes.loop(() -> isSnapshotting = false));
-        } else if (status.leading() && !isProposing) {
-            propose(running, new Seal.Blank());
-        }
+    private void startEngine() {
+        RunningGeneration running =
+                factory.createEngine(
+                        target, new GenerationMachine(state, target, this, state.lastApplied()));
+        host.onStarting(running);
+        engines.startActive(running);
+        seals = new SealProposer(running, loop, host::pollNow);
+        retirement.onEngineStarted(clock.nanoTime());
+        moveTo(phaseOfActiveEngine());
+        host.onServing(running);
     }
 
-    /**
-     * Begins a later generation with a snapshot that another node has sent, and that is stored
-     * already.
-     */
+    /** Step 7. */
+    private void dropEarlierGenerations() {
+        List<Generation> dropped = chain.earlier();
+        store(GenerationChain.from(chain.current()));
+        engines.closePrevious(chain);
+        dropped.forEach(generation -> engines.release(generation.number(), chain));
+        updatePhase();
+    }
+
+    /** Whether this node is behind {@code later}, and is not already switching engines. */
+    boolean canJoin(Generation later) {
+        return !phase.isSwitching()
+                && later.number() > active().generation().number()
+                && later.number() >= chain.current().number();
+    }
+
+    /** Skips ahead to a later generation, whose snapshot from a peer is already stored. */
     void join(Generation later) {
-        tryTo(
+        check(canJoin(later), "%s is joined in phase %s of %s", later, phase, target);
+        attempt(
                 "join " + later,
                 () -> {
                     if (chain.current().number() != later.number()) {
-                        claimStorage();
-                        factory.createStorage(later);
+                        createStorage(later);
                     }
-                    note(GenerationChain.from(later));
-                    host.tell("joins " + later);
+                    store(GenerationChain.from(later));
+                    host.publish("joins " + later);
                     // Two engines must not use the state at once.
                     active().engine().close();
-                    awaited = later;
+                    target = later;
+                    moveTo(ChangePhase.STARTING_ENGINE);
                 });
-        host.look();
+        host.pollNow();
     }
 
-    /** Keeps older builds out. The name of the first engine moves into the note before. */
-    private void claimStorage() {
-        if (chain.current().number() == 0) {
-            note(chain);
-            factory.stores().shared().rename(StoredGroup.CHANGED);
-        }
-    }
-
-    private void note(GenerationChain next) {
+    /** Durably replaces the chain. After a crash, the node starts from what it names. */
+    private void store(GenerationChain next) {
+        Generation current = next.current();
+        check(
+                current.number() >= chain.current().number(),
+                "the stored generation goes back from %s to %s",
+                chain.current(),
+                current);
+        check(
+                current.number() == 0 || factory.stores().snapshots(current).current().isPresent(),
+                "%s is recorded before its storage is complete",
+                current);
+        check(
+                next.has(chain.oldest().number()) || hasSnapshot(next.oldest()),
+                "%s is dropped before %s has a snapshot",
+                chain.oldest(),
+                next.oldest());
         next.writeTo(factory.stores());
         chain = next;
     }
 
-    /** A step that may fail for lack of room, and is then tried again. */
     private interface Step {
         void run() throws IOException;
     }
 
-    private void tryTo(String what, Step step) {
+    /**
+     * Runs a step. It is retried later after an I/O error or on a full disk; any other failure
+     * stops the replica.
+     */
+    private void attempt(String what, Step step) {
         try {
             step.run();
         } catch (IOException e) {
@@ -429,55 +419,23 @@ final class Succession implements GenerationMachine.Listener {
             if (e.error() instanceof ConsensusError.DiskFull) {
                 retryLater(what, e);
             } else {
-                host.failed(e.error());
+                host.fail(e.error());
             }
         } catch (RuntimeException | LinkageError e) {
-            host.failed(new ConsensusError.InvariantBroken("cannot " + what + ": " + e));
+            host.fail(new ConsensusError.InvariantBroken("cannot " + what + ": " + e));
         }
     }
 
     private void retryLater(String what, Exception why) {
         LOG.warn("node {} cannot {} yet: {}", factory.context().self(), what, why.getMessage());
-        retryNanos = lanes.nanoTime() + PATIENCE_NANOS;
+        retryNanos = clock.nanoTime() + RETRY_NANOS;
     }
 
-    // ---- the end of engines ----
-
-    /** Closes an engine that nobody needs any more, and gives up what it has stored. */
-    private void retire(@Nullable RunningGeneration running) {
-        if (running != null) {
-            int number = running.generation().number();
-            boolean isNeeded = chain.has(number);
-            lanes.background(
-                    () -> {
-                        running.engine().close();
-                        started.remove(running);
-                        if (!isNeeded) {
-                            release(number);
-                        }
-                    });
-        }
-    }
-
-    /** A crash may have come between two steps. */
-    private void releaseAllBut(GenerationChain needed) {
-        for (int number = 0; number < needed.current().number(); number++) {
-            if (!needed.has(number)) {
-                release(number);
-            }
-        }
-    }
-
-    private void release(int generation) {
-        try {
-            factory.stores().release(generation);
-        } catch (IOException | ConsensusException e) {
-            LOG.warn("what generation {} has stored stays: {}", generation, e.getMessage());
-        }
-    }
-
-    /** Closes all engines that run here. Any thread; after the lanes ended, none follows. */
+    /**
+     * Closes all engines. May be called on any thread; once the lanes are closed, no other engine
+     * starts.
+     */
     void close() {
-        started.forEach(running -> running.engine().close());
+        engines.close();
     }
 }

@@ -10,7 +10,6 @@ import io.quorate.api.EngineEvent;
 import io.quorate.api.EngineListener;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.EngineStatus.Health;
-import io.quorate.api.Envelope;
 import io.quorate.api.Membership;
 import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeId;
@@ -20,8 +19,9 @@ import io.quorate.api.ReadResult;
 import io.quorate.api.SettingProblem;
 import io.quorate.api.Settings;
 import io.quorate.api.SnapshotStore;
+import io.quorate.runtime.InvariantViolation;
 import io.quorate.runtime.host.Lanes;
-import java.util.List;
+import io.quorate.runtime.support.IdleStatus;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -29,7 +29,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,24 +44,18 @@ import org.slf4j.LoggerFactory;
 public final class SwitchableEngine implements ConsensusEngine {
 
     private static final Logger LOG = LoggerFactory.getLogger(SwitchableEngine.class);
-    private static final long BUSY_NANOS = 5_000_000L;
-    private static final long IDLE_NANOS = 500_000_000L;
-
-    /** More messages about changes are dropped; who sent them asks again. */
-    private static final int UNREAD_MAX = 1_000;
+    private static final long BUSY_POLL_NANOS = 5_000_000L;
+    private static final long IDLE_POLL_NANOS = 500_000_000L;
 
     private final GenerationFactory factory;
     private final Lanes lanes;
     private final Succession succession;
-    private final GenerationCatchUp exchange;
+    private final GenerationCatchUp catchUp;
     private final ChangeRequests changes;
     private final EventRelay events = new EventRelay();
 
     /** The final counters of engines that no longer serve. Guarded by itself. */
     private final TreeMap<String, Long> retiredCounters = new TreeMap<>();
-
-    /** Messages about changes that came since one was read. */
-    private final AtomicInteger unread = new AtomicInteger();
 
     private final CountDownLatch startEnded = new CountDownLatch(1);
 
@@ -76,12 +69,13 @@ public final class SwitchableEngine implements ConsensusEngine {
     private long lastPollId;
 
     private SwitchableEngine(EngineContext context, String first, Engines engines, Lanes lanes) {
+        ControlLink link = new ControlLink(context, this::onLoop, this::receive);
         GenerationRouter router =
                 new GenerationRouter(
                         context.transport(),
                         context.group(),
                         context.initialMembers().members(),
-                        this::receive);
+                        link::onEnvelope);
         this.lanes = lanes;
         this.factory =
                 new GenerationFactory(
@@ -90,9 +84,9 @@ public final class SwitchableEngine implements ConsensusEngine {
                         engines,
                         new GenerationStorage(context.storage(), context.group()),
                         router);
-        this.succession = new Succession(factory, lanes, new Surroundings());
-        this.exchange = new GenerationCatchUp(factory, succession, lanes.nanoTime());
-        this.changes = new ChangeRequests(factory, succession, exchange, lanes);
+        this.succession = new Succession(factory, lanes, this::onLoop, new SuccessionHost());
+        this.catchUp = new GenerationCatchUp(factory, succession, link, lanes.nanoTime());
+        this.changes = new ChangeRequests(factory, succession, link, lanes, this::onLoop);
         SettingProblem.refuse(factory.provider(first).problems(context.settings()));
         if (context.generation() != 0 || context.group() >= GenerationStorage.GROUPS_MAX) {
             throw new ConsensusError.Invalid(
@@ -138,13 +132,18 @@ public final class SwitchableEngine implements ConsensusEngine {
         if (serving == null || failure != null || closed) {
             outcome.completeExceptionally(whyIdle().asException());
         } else {
-            lanes.loop(
-                    () -> {
-                        changes.begin(change, outcome);
-                        look();
-                    });
+            lanes.loop(() -> begin(change, outcome));
         }
         return outcome;
+    }
+
+    private void begin(EngineChange change, CompletableFuture<Generation> outcome) {
+        if (failure != null) {
+            outcome.completeExceptionally(whyIdle().asException());
+        } else {
+            changes.begin(change, outcome);
+            runChecked(this::poll);
+        }
     }
 
     /** The generation that serves the group on this node; empty before the start. */
@@ -208,7 +207,7 @@ public final class SwitchableEngine implements ConsensusEngine {
         } finally {
             startEnded.countDown();
         }
-        lanes.loop(this::look);
+        onLoop(this::poll);
     }
 
     /**
@@ -296,21 +295,7 @@ public final class SwitchableEngine implements ConsensusEngine {
                 return status;
             }
         }
-        Health health = why == null ? Health.STARTING : Health.FAILED;
-        return new EngineStatus(
-                factory.context().self(),
-                name(),
-                health,
-                "none",
-                false,
-                Optional.empty(),
-                0,
-                0,
-                0,
-                0,
-                factory.context().initialMembers(),
-                List.of(),
-                Optional.ofNullable(why));
+        return IdleStatus.of(factory.context(), name(), why);
     }
 
     /**
@@ -336,8 +321,8 @@ public final class SwitchableEngine implements ConsensusEngine {
         if (isJoining(running.status())) {
             return "node " + factory.context().self() + " starts the engine that the others run";
         }
-        String complaint = exchange.complaint();
-        return running.engine().explain() + (complaint.isEmpty() ? "" : "; " + complaint);
+        String obstacle = catchUp.obstacle();
+        return running.engine().explain() + (obstacle.isEmpty() ? "" : "; " + obstacle);
     }
 
     /** The sums of the counters of all generations since this node started. */
@@ -373,7 +358,7 @@ public final class SwitchableEngine implements ConsensusEngine {
         closed = true;
         lanes.close();
         succession.close();
-        exchange.close();
+        catchUp.close();
         changes.close("the node was closed");
     }
 
@@ -384,80 +369,89 @@ public final class SwitchableEngine implements ConsensusEngine {
 
     // ---- loop lane ----
 
-    private void receive(Envelope envelope) {
-        EngineContext context = factory.context();
-        boolean isForThis =
-                envelope.cluster().equals(context.cluster())
-                        && envelope.to().equals(context.self())
-                        && !envelope.from().equals(context.self());
-        if (!isForThis || unread.incrementAndGet() > UNREAD_MAX) {
-            return;
+    private void onLoop(Runnable task) {
+        lanes.loop(() -> runChecked(task));
+    }
+
+    /**
+     * Runs a task unless the replica has failed, and stops the replica if the task breaks an
+     * invariant.
+     */
+    private void runChecked(Runnable task) {
+        try {
+            if (failure == null) {
+                task.run();
+            }
+            if (failure == null) {
+                succession.checkInvariants();
+            }
+        } catch (InvariantViolation e) {
+            fail(new ConsensusError.InvariantBroken(e.toString()));
         }
-        lanes.loop(
-                () -> {
-                    unread.set(0);
-                    exchange.receive(envelope, lanes.nanoTime());
-                    changes.act();
-                });
+    }
+
+    private void receive(NodeId from, ControlMessage message) {
+        changes.receive(from, message);
+        catchUp.receive(from, message, lanes.nanoTime());
+        changes.poll();
     }
 
     /** Performs all steps that are due, and schedules the next poll. */
-    private void look() {
+    private void poll() {
         RunningGeneration running = serving;
         if (running == null || failure != null) {
             return;
         }
-        succession.act();
-        exchange.act(running.engine().status().leader().isPresent(), lanes.nanoTime());
-        changes.act();
-        step = presentStep();
+        succession.poll();
+        if (failure != null) {
+            return;
+        }
+        catchUp.poll(running.engine().status().leader().isPresent(), lanes.nanoTime());
+        changes.poll();
+        step = currentStep();
         long pollId = ++lastPollId;
         lanes.loopAfter(
-                step == ChangeStep.NONE ? IDLE_NANOS : BUSY_NANOS,
+                step == ChangeStep.NONE ? IDLE_POLL_NANOS : BUSY_POLL_NANOS,
                 () -> {
                     if (pollId == lastPollId) {
-                        look();
+                        runChecked(this::poll);
                     }
                 });
     }
 
-    private ChangeStep presentStep() {
-        if (exchange.isFetching()) {
+    private ChangeStep currentStep() {
+        if (catchUp.isFetching()) {
             return ChangeStep.FETCHING;
         }
-        if (succession.isBeginning() || !succession.active().machine().isOpen()) {
-            return ChangeStep.SEALED;
-        }
-        if (!succession.isSettled()) {
-            return ChangeStep.COMPLETING;
-        }
-        return exchange.inquiry() == null ? ChangeStep.NONE : ChangeStep.ASKING;
+        ChangeStep progress = succession.step();
+        return progress == ChangeStep.NONE && changes.isPrechecking()
+                ? ChangeStep.ASKING
+                : progress;
+    }
+
+    private void fail(ConsensusError why) {
+        LOG.error("node {} stops: {}", factory.context().self(), why.message());
+        failure = why;
+        publishEvent(EngineEvent.Kind.FAILED, why.message());
+        changes.close("the node stopped: " + why.message());
+        lanes.background(succession::close);
     }
 
     private void publishEvent(EngineEvent.Kind kind, String detail) {
-        EngineStatus status = status();
-        events.publish(
-                new EngineEvent(
-                        kind,
-                        status.node(),
-                        factory.context().group(),
-                        status.epoch(),
-                        status.decided(),
-                        status.leader(),
-                        detail));
+        events.publish(kind, detail, factory.context().group(), status());
     }
 
-    private final class Surroundings implements Succession.Host {
+    private final class SuccessionHost implements Succession.Host {
 
         @Override
-        public void starts(RunningGeneration running) {
+        public void onStarting(RunningGeneration running) {
             running.engine().addListener(event -> events.publish(event, running, serving));
         }
 
         @Override
-        public void serves(RunningGeneration running) {
+        public void onServing(RunningGeneration running) {
             RunningGeneration before = serving;
-            step = presentStep();
+            step = currentStep();
             synchronized (retiredCounters) {
                 if (before != null) {
                     before.engine()
@@ -469,34 +463,30 @@ public final class SwitchableEngine implements ConsensusEngine {
             }
             if (before != null) {
                 publishEvent(EngineEvent.Kind.PROTOCOL, "served by " + running.generation());
-                exchange.announce(running.generation());
-                changes.begun(running.generation());
+                catchUp.announce(running.generation());
+                changes.onGenerationStarted(running.generation());
             }
         }
 
         @Override
-        public void reopened(GenerationMachine.Closing closing, String reason) {
+        public void onCancelled(GenerationMachine.Closing closing, String reason) {
             publishEvent(EngineEvent.Kind.PROTOCOL, "keeps its engine: " + reason);
-            changes.calledOff(closing, reason);
+            changes.onCancelled(closing, reason);
         }
 
         @Override
-        public void look() {
-            SwitchableEngine.this.look();
+        public void pollNow() {
+            poll();
         }
 
         @Override
-        public void tell(String what) {
-            publishEvent(EngineEvent.Kind.PROTOCOL, what);
+        public void publish(String detail) {
+            publishEvent(EngineEvent.Kind.PROTOCOL, detail);
         }
 
         @Override
-        public void failed(ConsensusError why) {
-            LOG.error("node {} stops: {}", factory.context().self(), why.message());
-            failure = why;
-            publishEvent(EngineEvent.Kind.FAILED, why.message());
-            changes.close("the node stopped: " + why.message());
-            lanes.background(succession::close);
+        public void fail(ConsensusError why) {
+            SwitchableEngine.this.fail(why);
         }
     }
 }

@@ -3,10 +3,11 @@ package io.quorate.runtime.host;
 import io.quorate.api.Bytes;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.runtime.host.KnownBoots.Boot;
+import io.quorate.runtime.support.Checksums;
+import io.quorate.runtime.transfer.SnapshotChunk;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.UUID;
-import java.util.zip.CRC32C;
 
 /**
  * The wire format of the messages between hosts: the envelope kinds, and the payloads of snapshot
@@ -74,7 +75,7 @@ final class HostMessages {
     record Fetch(long position, long offset) {}
 
     /** A chunk of a snapshot. On the wire it carries a checksum, which decoding verifies. */
-    record Chunk(long position, long offset, Bytes bytes) {}
+    record Chunk(long position, long offset, Bytes bytes) implements SnapshotChunk {}
 
     static final int CHUNK_OVERHEAD_BYTES = 20;
 
@@ -125,7 +126,7 @@ final class HostMessages {
 
     static Bytes chunk(Chunk chunk) {
         ByteBuffer out = ByteBuffer.allocate(CHUNK_OVERHEAD_BYTES + chunk.bytes().size());
-        out.putLong(chunk.position()).putLong(chunk.offset()).putInt(checksum(chunk.bytes()));
+        out.putLong(chunk.position()).putLong(chunk.offset()).putInt(Checksums.of(chunk.bytes()));
         chunk.bytes().copyTo(out);
         return Bytes.wrap(out.array());
     }
@@ -139,7 +140,7 @@ final class HostMessages {
         long offset = in.getLong();
         int crc32c = in.getInt();
         Bytes content = bytes.slice(CHUNK_OVERHEAD_BYTES, bytes.size());
-        if (checksum(content) != crc32c) {
+        if (Checksums.of(content) != crc32c) {
             throw new IllegalArgumentException("a chunk's checksum is wrong");
         }
         return new Chunk(position, offset, content);
@@ -201,11 +202,5 @@ final class HostMessages {
         if (in.hasRemaining()) {
             throw new IllegalArgumentException(in.remaining() + " bytes too many");
         }
-    }
-
-    private static int checksum(Bytes bytes) {
-        CRC32C crc = new CRC32C();
-        bytes.update(crc);
-        return (int) crc.getValue();
     }
 }

@@ -11,7 +11,6 @@ import io.quorate.api.EngineEvent;
 import io.quorate.api.EngineLimits;
 import io.quorate.api.EngineListener;
 import io.quorate.api.EngineStatus;
-import io.quorate.api.EngineStatus.Health;
 import io.quorate.api.Envelope;
 import io.quorate.api.EnvelopeListener;
 import io.quorate.api.Membership;
@@ -24,8 +23,8 @@ import io.quorate.api.ReplicaLog;
 import io.quorate.runtime.CoreFactory.CoreContext;
 import io.quorate.runtime.ProtocolCore;
 import io.quorate.runtime.host.Counters.Count;
+import io.quorate.runtime.support.IdleStatus;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
@@ -60,7 +59,7 @@ public final class ReplicaEngine<M> implements ConsensusEngine {
     private final Counters counters = new Counters();
 
     private volatile @Nullable CoreLoop<M> loop;
-    private volatile @Nullable EngineStatus failedAtStart;
+    private volatile @Nullable ConsensusError failedAtStart;
     private @Nullable ReplicaLog log;
     private boolean started;
     private boolean closed;
@@ -138,7 +137,7 @@ public final class ReplicaEngine<M> implements ConsensusEngine {
     }
 
     private void failAtStart(ConsensusError error) {
-        failedAtStart = idle(Health.FAILED, Optional.of(error));
+        failedAtStart = error;
         lanes.close();
         if (log != null) {
             log.close();
@@ -276,8 +275,7 @@ public final class ReplicaEngine<M> implements ConsensusEngine {
         if (running != null) {
             return running.status();
         }
-        EngineStatus failed = failedAtStart;
-        return failed != null ? failed : idle(Health.STARTING, Optional.empty());
+        return IdleStatus.of(context, spec.name(), failedAtStart);
     }
 
     @Override
@@ -376,25 +374,8 @@ public final class ReplicaEngine<M> implements ConsensusEngine {
     }
 
     private ConsensusError whyIdle() {
-        EngineStatus failed = failedAtStart;
-        return failed == null ? new ConsensusError.Closed() : failed.failure().orElseThrow();
-    }
-
-    private EngineStatus idle(Health health, Optional<ConsensusError> failure) {
-        return new EngineStatus(
-                context.self(),
-                spec.name(),
-                health,
-                "none",
-                false,
-                Optional.empty(),
-                0,
-                0,
-                0,
-                0,
-                context.initialMembers(),
-                List.of(),
-                failure);
+        ConsensusError failure = failedAtStart;
+        return failure == null ? new ConsensusError.Closed() : failure;
     }
 
     private long deadline() {

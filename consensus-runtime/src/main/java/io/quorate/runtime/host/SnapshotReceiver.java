@@ -8,9 +8,10 @@ import io.quorate.api.SnapshotStore;
 import io.quorate.api.SnapshotStore.Draft;
 import io.quorate.api.StateMachine;
 import io.quorate.runtime.Invariant;
+import io.quorate.runtime.transfer.SnapshotFetcher;
+import io.quorate.runtime.transfer.TransferTimer;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -23,12 +24,6 @@ import org.slf4j.LoggerFactory;
  * the apply lane.
  */
 final class SnapshotReceiver {
-
-    /** A request is repeated after this time without progress. */
-    static final long RETRY_NANOS = 500_000_000L;
-
-    /** A transfer ends after this time without a message from the other side. */
-    static final long GIVE_UP_NANOS = 10_000_000_000L;
 
     /** Fetching pauses while more than this many received bytes wait to be written. */
     static final long UNWRITTEN_BYTES_MAX = 64 << 20;
@@ -50,17 +45,17 @@ final class SnapshotReceiver {
     private static final class Incoming {
         private final NodeId from;
         private final SnapshotInfo snapshot;
+        private final TransferTimer timer;
         private @Nullable Draft draft;
         private boolean open;
         private boolean complete;
         private long expected;
         private long windowEnd;
-        private long progressNanos;
-        private long askedNanos;
 
-        Incoming(NodeId from, SnapshotInfo snapshot) {
+        Incoming(NodeId from, SnapshotInfo snapshot, long nowNanos) {
             this.from = from;
             this.snapshot = snapshot;
+            this.timer = new TransferTimer(nowNanos);
         }
     }
 
@@ -95,8 +90,7 @@ final class SnapshotReceiver {
             }
             end(transfer);
         }
-        Incoming started = new Incoming(from, snapshot);
-        started.progressNanos = lanes.nanoTime();
+        Incoming started = new Incoming(from, snapshot, lanes.nanoTime());
         incoming = started;
         lanes.background(() -> open(started));
     }
@@ -120,7 +114,7 @@ final class SnapshotReceiver {
     private void opened(Incoming opened, Draft draft, long have) {
         opened.draft = draft;
         if (incoming != opened) {
-            lanes.background(() -> closeDraft(draft));
+            lanes.background(() -> SnapshotFetcher.closeDraft(draft));
             return;
         }
         Invariant.check(
@@ -140,13 +134,11 @@ final class SnapshotReceiver {
                 || !transfer.open
                 || transfer.complete
                 || !transfer.from.equals(from)
-                || transfer.snapshot.position() != chunk.position()
-                || transfer.expected != chunk.offset()
-                || chunk.offset() + chunk.bytes().size() > transfer.snapshot.size()) {
+                || !chunk.continues(transfer.snapshot, transfer.expected)) {
             return;
         }
         transfer.expected += chunk.bytes().size();
-        transfer.progressNanos = lanes.nanoTime();
+        transfer.timer.onProgress(lanes.nanoTime());
         unwrittenBytes.addAndGet(chunk.bytes().size());
         lanes.background(() -> write(transfer, chunk));
         if (transfer.expected >= transfer.windowEnd) {
@@ -170,7 +162,7 @@ final class SnapshotReceiver {
         }
         transfer.windowEnd =
                 Math.min(transfer.snapshot.size(), transfer.expected + SnapshotSender.WINDOW_BYTES);
-        transfer.askedNanos = lanes.nanoTime();
+        transfer.timer.onRequestSent(lanes.nanoTime());
         HostMessages.Fetch fetch =
                 new HostMessages.Fetch(transfer.snapshot.position(), transfer.expected);
         outbox.send(Channel.BULK, transfer.from, HostMessages.FETCH, HostMessages.fetch(fetch));
@@ -299,16 +291,7 @@ final class SnapshotReceiver {
         incoming = null;
         Draft draft = ended.draft;
         if (draft != null) {
-            lanes.background(() -> closeDraft(draft));
-        }
-    }
-
-    /** Closes the draft, which keeps the received bytes for a later attempt if the disk allows. */
-    private static void closeDraft(Draft draft) {
-        try {
-            draft.close();
-        } catch (UncheckedIOException e) {
-            LOG.warn("the received part of a snapshot cannot be kept: {}", e.getMessage());
+            lanes.background(() -> SnapshotFetcher.closeDraft(draft));
         }
     }
 
@@ -318,10 +301,10 @@ final class SnapshotReceiver {
             return;
         }
         long now = lanes.nanoTime();
-        if (now - transfer.progressNanos > GIVE_UP_NANOS) {
+        if (transfer.timer.isTimedOut(now)) {
             boolean isWriting = unwrittenBytes.get() > 0;
             abort(transfer, isWriting ? "this node's disk is busy" : "its sender does not respond");
-        } else if (now - Math.max(transfer.progressNanos, transfer.askedNanos) > RETRY_NANOS) {
+        } else if (transfer.timer.isRetryDue(now)) {
             fetch(transfer);
         }
     }
@@ -331,7 +314,7 @@ final class SnapshotReceiver {
         Incoming transfer = incoming;
         incoming = null;
         if (transfer != null && transfer.draft != null) {
-            closeDraft(transfer.draft);
+            SnapshotFetcher.closeDraft(transfer.draft);
         }
     }
 }

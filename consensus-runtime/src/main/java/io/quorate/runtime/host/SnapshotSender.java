@@ -7,6 +7,7 @@ import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore;
 import io.quorate.runtime.Input;
 import io.quorate.runtime.Invariant;
+import io.quorate.runtime.transfer.TransferTimer;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -35,11 +36,12 @@ final class SnapshotSender<M> {
      * The time that a peer needs to abort the transfer of a replaced snapshot and start on the new
      * one.
      */
-    private static final long RESTART_NANOS = 2 * SnapshotReceiver.GIVE_UP_NANOS;
+    private static final long RESTART_NANOS = 2 * TransferTimer.TIMEOUT_NANOS;
 
     private static final class Outgoing {
         private final SnapshotInfo snapshot;
         private final Bytes announcement;
+        private final TransferTimer timer;
 
         /**
          * The snapshot in the form that the peer fetches; null while a checkpoint is being
@@ -47,14 +49,12 @@ final class SnapshotSender<M> {
          */
         private @Nullable SnapshotInfo stream;
 
-        private long heardNanos;
-        private long offeredNanos;
         private boolean fetched;
 
         Outgoing(SnapshotInfo snapshot, Bytes announcement, long nowNanos) {
             this.snapshot = snapshot;
             this.announcement = announcement;
-            this.heardNanos = nowNanos;
+            this.timer = new TransferTimer(nowNanos);
         }
     }
 
@@ -97,14 +97,14 @@ final class SnapshotSender<M> {
     }
 
     private void sendOffer(NodeId to, Outgoing outgoing) {
-        outgoing.offeredNanos = lanes.nanoTime();
+        outgoing.timer.onRequestSent(lanes.nanoTime());
         if (outgoing.stream == null && isCurrent(outgoing.snapshot)) {
             outgoing.stream =
                     store.transferable()
                             .filter(stream -> stream.position() == outgoing.snapshot.position())
                             .orElse(null);
             if (store.isExporting()) {
-                outgoing.heardNanos = lanes.nanoTime();
+                outgoing.timer.onProgress(lanes.nanoTime());
             }
         }
         if (outgoing.stream != null) {
@@ -156,7 +156,7 @@ final class SnapshotSender<M> {
                 || !outbox.maySendTo(from)) {
             return;
         }
-        outgoing.heardNanos = lanes.nanoTime();
+        outgoing.timer.onProgress(lanes.nanoTime());
         outgoing.fetched = true;
         SnapshotInfo snapshot = outgoing.stream;
         if (fetch.offset() < 0 || fetch.offset() > snapshot.size()) {
@@ -206,10 +206,9 @@ final class SnapshotSender<M> {
         transfers.forEach(
                 (to, outgoing) -> {
                     boolean isReplaced = outgoing.stream == null && !isCurrent(outgoing.snapshot);
-                    if (isReplaced || now - outgoing.heardNanos > SnapshotReceiver.GIVE_UP_NANOS) {
+                    if (isReplaced || outgoing.timer.isTimedOut(now)) {
                         over.put(to, outgoing);
-                    } else if (!outgoing.fetched
-                            && now - outgoing.offeredNanos > SnapshotReceiver.RETRY_NANOS) {
+                    } else if (!outgoing.fetched && outgoing.timer.isRetryDue(now)) {
                         sendOffer(to, outgoing);
                     }
                 });

@@ -1,11 +1,9 @@
 package io.quorate.runtime.host;
 
+import io.quorate.runtime.support.DaemonThreads;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -25,26 +23,16 @@ final class ThreadLanes implements Lanes {
     private volatile boolean closed;
 
     ThreadLanes(String name) {
-        loop = new ScheduledThreadPoolExecutor(1, threads(name));
+        loop =
+                new ScheduledThreadPoolExecutor(
+                        1,
+                        DaemonThreads.factory(name, threads::add),
+                        new ThreadPoolExecutor.DiscardPolicy());
         loop.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         loop.setRemoveOnCancelPolicy(true);
-        apply = single(name + "-apply");
-        storage = single(name + "-storage");
-        background = single(name + "-background");
-    }
-
-    private ThreadPoolExecutor single(String name) {
-        return new ThreadPoolExecutor(
-                1, 1, 0, TimeUnit.NANOSECONDS, new LinkedBlockingQueue<>(), threads(name));
-    }
-
-    private ThreadFactory threads(String name) {
-        return task -> {
-            Thread thread = new Thread(task, name);
-            thread.setDaemon(true);
-            threads.add(thread);
-            return thread;
-        };
+        apply = DaemonThreads.serialExecutor(name + "-apply", threads::add);
+        storage = DaemonThreads.serialExecutor(name + "-storage", threads::add);
+        background = DaemonThreads.serialExecutor(name + "-background", threads::add);
     }
 
     @Override
@@ -59,11 +47,7 @@ final class ThreadLanes implements Lanes {
 
     @Override
     public void loopAfter(long delayNanos, Runnable task) {
-        try {
-            loop.schedule(() -> runOpen(task), delayNanos, TimeUnit.NANOSECONDS);
-        } catch (RejectedExecutionException e) {
-            // The lanes are closed, so the task is dropped.
-        }
+        loop.schedule(() -> runOpen(task), delayNanos, TimeUnit.NANOSECONDS);
     }
 
     @Override
@@ -82,11 +66,7 @@ final class ThreadLanes implements Lanes {
     }
 
     private void run(ThreadPoolExecutor lane, Runnable task) {
-        try {
-            lane.execute(() -> runOpen(task));
-        } catch (RejectedExecutionException e) {
-            // The lanes are closed, so the task is dropped.
-        }
+        lane.execute(() -> runOpen(task));
     }
 
     /** Runs a task unless the lanes are closed. */

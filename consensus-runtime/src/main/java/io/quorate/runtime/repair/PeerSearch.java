@@ -1,8 +1,12 @@
 package io.quorate.runtime.repair;
 
+import static io.quorate.runtime.Invariant.check;
+
 import io.quorate.api.Bytes;
 import io.quorate.api.NodeId;
 import io.quorate.api.SnapshotInfo;
+import io.quorate.runtime.transfer.SnapshotFetcher;
+import io.quorate.runtime.transfer.TransferTimer;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +59,7 @@ final class PeerSearch {
     private final RepairLink link;
     private final Consumer<String> progress;
     private final Map<NodeId, Cursor> cursors = new TreeMap<>();
-    private @Nullable SnapshotFetch fetch;
+    private @Nullable SnapshotFetcher fetch;
     private String fetchedSnapshot = "";
     private long progressNanos;
 
@@ -93,19 +97,19 @@ final class PeerSearch {
 
     /** Sends the requests that are due. */
     void advance() {
-        SnapshotFetch running = fetch;
+        SnapshotFetcher running = fetch;
         if (running != null) {
-            onSnapshot(running.from(), () -> advance(running));
+            onSnapshot(running.peer(), () -> advance(running));
         } else if (!plan.isComplete()) {
             cursors.forEach(this::requestIfDue);
         }
     }
 
-    private void advance(SnapshotFetch running) throws IOException {
-        if (running.advance()) {
+    private void advance(SnapshotFetcher running) throws IOException {
+        if (running.poll(link.lanes().nanoTime())) {
             fetchedSnapshot = running.toString();
             fetch = null;
-            plan.replan();
+            plan.onSnapshotFetched();
             resetBackoffs();
         }
     }
@@ -134,12 +138,12 @@ final class PeerSearch {
 
     void receive(NodeId from, RepairMessage message) throws IOException {
         Cursor cursor = cursors.get(from);
-        SnapshotFetch running = fetch;
+        SnapshotFetcher running = fetch;
         if (cursor == null || message.log() != plan.log()) {
             return;
         }
         if (running != null && message instanceof RepairMessage.Chunk chunk) {
-            onSnapshot(from, () -> running.take(from, chunk));
+            onSnapshot(from, () -> running.onChunk(from, chunk, link.lanes().nanoTime()));
         } else if (running == null
                 && message instanceof RepairMessage.Found found
                 && found.fromLsn() == cursor.lsn) {
@@ -182,7 +186,21 @@ final class PeerSearch {
     }
 
     private void begin(NodeId from, SnapshotInfo offer) throws IOException {
-        fetch = new SnapshotFetch(link, from, plan, offer);
+        check(
+                fetch == null,
+                "a snapshot at position %d is fetched beside %s",
+                offer.position(),
+                fetch);
+        fetch =
+                new SnapshotFetcher(
+                        from,
+                        offer,
+                        plan.snapshots(),
+                        new TransferTimer(link.lanes().nanoTime()),
+                        (position, offset) ->
+                                link.send(
+                                        from,
+                                        new RepairMessage.Fetch(plan.log(), position, offset)));
         progress.accept("fetches " + fetch + ", " + offer.size() + " bytes");
     }
 

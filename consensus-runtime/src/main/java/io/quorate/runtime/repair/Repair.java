@@ -1,5 +1,7 @@
 package io.quorate.runtime.repair;
 
+import static io.quorate.runtime.Invariant.check;
+
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.Member;
@@ -59,6 +61,7 @@ public final class Repair implements AutoCloseable {
      */
     public CompletionStage<Optional<String>> start(
             ConsensusError.Corrupt damage, OptionalLong applied, List<Member> configured) {
+        check(searches.isEmpty(), "a repair of %d logs is started twice", searches.size());
         if (applied.isEmpty()) {
             source.withholdSnapshots();
         }
@@ -137,7 +140,7 @@ public final class Repair implements AutoCloseable {
         long now = link.lanes().nanoTime();
         if (now - reportNanos >= REPORT_NANOS) {
             reportNanos = now;
-            source.endIdleLoans();
+            source.releaseIdle();
             incomplete()
                     .filter(search -> !search.isFetchingSnapshot())
                     .ifPresent(
@@ -180,9 +183,18 @@ public final class Repair implements AutoCloseable {
         Map<Integer, RepairPlan> plans = new TreeMap<>();
         List<String> fetched = new ArrayList<>();
         for (PeerSearch search : searches) {
+            check(
+                    !search.isFetchingSnapshot(),
+                    "log %d is rewritten while a snapshot for it is being fetched",
+                    search.plan().log());
             plans.put(search.plan().log(), search.plan());
             fetched.addAll(search.fetched());
         }
+        check(
+                plans.keySet().equals(storage.formats().keySet()),
+                "logs %s are in use, but only %s would keep their records",
+                storage.formats().keySet(),
+                plans.keySet());
         storage.replace(plans);
         outcome.complete(
                 Optional.of(

@@ -2,6 +2,8 @@ package io.quorate.runtime.repair;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.SnapshotInfo;
+import io.quorate.runtime.transfer.ChunkRequest;
+import io.quorate.runtime.transfer.SnapshotChunk;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -43,8 +45,9 @@ sealed interface RepairMessage {
             implements RepairMessage {}
 
     /** Requests the chunk at {@code offset} of the snapshot at {@code position}. */
-    record Fetch(int log, long position, long offset) implements RepairMessage {}
+    record Fetch(int log, long position, long offset) implements RepairMessage, ChunkRequest {}
 
     /** The response to a {@link Fetch}. */
-    record Chunk(int log, long position, long offset, Bytes bytes) implements RepairMessage {}
+    record Chunk(int log, long position, long offset, Bytes bytes)
+            implements RepairMessage, SnapshotChunk {}
 }

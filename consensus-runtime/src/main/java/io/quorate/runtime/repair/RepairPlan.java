@@ -1,11 +1,14 @@
 package io.quorate.runtime.repair;
 
+import static io.quorate.runtime.Invariant.check;
+
 import io.quorate.api.Bytes;
 import io.quorate.api.LogFormat;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.SnapshotStore;
 import io.quorate.runtime.storage.DamagedStorage;
+import io.quorate.runtime.support.Checksums;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -15,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
-import java.util.zip.CRC32C;
 
 /**
  * The records that a repaired log will contain, and the source of each of their commands: an intact
@@ -68,7 +70,7 @@ final class RepairPlan implements DamagedStorage.Replacement {
     }
 
     /** Recomputes the planned records and the missing commands for the current snapshot. */
-    void replan() {
+    private void replan() {
         try {
             outlines = format.compact(storage.outlines(log), snapshots().current());
         } catch (IllegalArgumentException e) {
@@ -83,6 +85,27 @@ final class RepairPlan implements DamagedStorage.Replacement {
                                                 !intactLsns.containsKey(id)
                                                         && !fetched.containsKey(id))
                                 .forEach(missing::add));
+    }
+
+    /**
+     * Replans after a peer's snapshot, at {@link #snapshotMin} or later, has become the current
+     * one.
+     */
+    void onSnapshotFetched() {
+
+        replan();
+        long position = snapshots().current().orElseThrow().position();
+        check(
+                !lacksSnapshot(),
+                "log %d still has a damaged snapshot after fetching one at position %d",
+                log,
+                position);
+        check(
+                missing.isEmpty() || missing.first().position() > position,
+                "log %d still lacks %d commands, although its new snapshot at position %d covers some",
+                log,
+                missing.size(),
+                position);
     }
 
     /** The members found in the log and the snapshot, newest membership first. */
@@ -103,6 +126,7 @@ final class RepairPlan implements DamagedStorage.Replacement {
 
     /** The lowest position of a snapshot that would supply the missing data. */
     long snapshotMin() {
+        check(!isComplete(), "a snapshot is wanted for log %d, which lacks nothing", log);
         return lacksSnapshot()
                 ? snapshots().current().orElseThrow().position()
                 : missing.last().position();
@@ -134,7 +158,14 @@ final class RepairPlan implements DamagedStorage.Replacement {
         }
         long offset = storage.scratch().size();
         storage.scratch().write(offset, command.asByteBuffer());
-        fetched.put(id, new Fetched(offset, command.size(), checksum(command)));
+        Fetched earlier =
+                fetched.put(id, new Fetched(offset, command.size(), Checksums.of(command)));
+        check(
+                earlier == null && !intactLsns.containsKey(id),
+                "log %d takes the command at position %d of epoch %d from a peer, but already has it",
+                log,
+                id.position(),
+                id.epoch());
         return true;
     }
 
@@ -155,6 +186,11 @@ final class RepairPlan implements DamagedStorage.Replacement {
 
     @Override
     public int size() {
+        check(
+                isComplete(),
+                "log %d is rewritten while it lacks %d commands or its snapshot",
+                log,
+                missing.size());
         return outlines.size();
     }
 
@@ -165,10 +201,19 @@ final class RepairPlan implements DamagedStorage.Replacement {
         for (Map.Entry<CommandId, Bytes> command : commands.entrySet()) {
             command.setValue(read(command.getKey()));
         }
-        return format.substitute(
-                outline,
-                (position, epoch, empty) ->
-                        Objects.requireNonNull(commands.get(new CommandId(position, epoch))));
+        Bytes record =
+                format.substitute(
+                        outline,
+                        (position, epoch, empty) ->
+                                Objects.requireNonNull(
+                                        commands.get(new CommandId(position, epoch))));
+        check(
+                CommandId.commandsIn(record, format).equals(commands),
+                "rebuilt record %d of log %d does not contain the %d commands that were put into it",
+                index,
+                log,
+                commands.size());
+        return record;
     }
 
     private Bytes read(CommandId id) throws IOException {
@@ -176,23 +221,29 @@ final class RepairPlan implements DamagedStorage.Replacement {
         if (location != null) {
             byte[] bytes = new byte[location.size];
             storage.scratch().read(location.offset, ByteBuffer.wrap(bytes));
-            if (checksum(Bytes.wrap(bytes)) != location.checksum) {
+            if (Checksums.of(Bytes.wrap(bytes)) != location.checksum) {
                 throw new DamagedAgainException(id);
             }
             return Bytes.wrap(bytes);
         }
         if (!lastRead.containsKey(id)) {
+            long lsn = intactLsns.getOrDefault(id, 0L);
+            check(
+                    lsn > 0,
+                    "log %d has no source for the command at position %d of epoch %d",
+                    log,
+                    id.position(),
+                    id.epoch());
             Bytes record =
-                    storage.record(log, Objects.requireNonNull(intactLsns.get(id)))
-                            .orElseThrow(() -> new DamagedAgainException(id));
+                    storage.record(log, lsn).orElseThrow(() -> new DamagedAgainException(id));
             lastRead = CommandId.commandsIn(record, format);
+            check(
+                    lastRead.containsKey(id),
+                    "record %d of log %d lacks the command at position %d, which its outline lists",
+                    lsn,
+                    log,
+                    id.position());
         }
         return Objects.requireNonNull(lastRead.get(id));
-    }
-
-    private static int checksum(Bytes bytes) {
-        CRC32C crc = new CRC32C();
-        bytes.update(crc);
-        return (int) crc.getValue();
     }
 }

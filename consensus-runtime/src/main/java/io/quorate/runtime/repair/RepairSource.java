@@ -1,19 +1,19 @@
 package io.quorate.runtime.repair;
 
+import static io.quorate.runtime.Invariant.check;
+
 import io.quorate.api.Bytes;
 import io.quorate.api.LogFormat;
 import io.quorate.api.NodeId;
 import io.quorate.api.SnapshotInfo;
-import io.quorate.api.SnapshotStore;
 import io.quorate.runtime.repair.RepairMessage.Chunk;
 import io.quorate.runtime.repair.RepairMessage.Fetch;
 import io.quorate.runtime.repair.RepairMessage.Found;
 import io.quorate.runtime.repair.RepairMessage.Run;
 import io.quorate.runtime.repair.RepairMessage.Search;
 import io.quorate.runtime.storage.Holdings;
+import io.quorate.runtime.transfer.SnapshotSource;
 import java.io.IOException;
-import java.io.InputStream;
-import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -22,31 +22,31 @@ import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Gives intact commands and snapshots to damaged peers. Used on the loop lane of its link. */
+/**
+ * Serves intact commands and snapshots to damaged peers. Used on the loop lane of its {@link
+ * RepairLink}.
+ */
 final class RepairSource {
 
     private static final Logger LOG = LoggerFactory.getLogger(RepairSource.class);
     private static final int SEARCHED_BYTES_MAX = 16 << 20;
     private static final int SEARCHED_RECORDS_MAX = 50_000;
-    private static final long IDLE_NANOS = 30_000_000_000L;
-
-    /** A snapshot that stays readable for a peer, even if a newer one replaces it. */
-    private record Loan(InputStream in, Chunk last, long usedNanos) {}
 
     private record CachedResponse(Search search, Found found) {}
 
     private final Holdings holdings;
     private final RepairLink link;
-    private final Map<NodeId, Loan> loans = new TreeMap<>();
+    private final SnapshotSource snapshots;
     private final Map<NodeId, CachedResponse> responses = new TreeMap<>();
     private boolean withholdsSnapshots;
 
     RepairSource(Holdings holdings, RepairLink link) {
         this.holdings = holdings;
         this.link = link;
+        this.snapshots = new SnapshotSource(link.chunkBytes());
     }
 
-    /** Answers a message, if it is a request for a log that is in use here. */
+    /** Responds to a request for a log that is in use here, and ignores all other messages. */
     void respond(NodeId from, RepairMessage message) {
         LogFormat format = holdings.formats().get(message.log());
         if (format == null) {
@@ -60,28 +60,27 @@ final class RepairSource {
             }
         } catch (IOException e) {
             LOG.warn("the data for the repair of node {} cannot be read: {}", from, e.getMessage());
-            end(from);
         }
     }
 
-    /** Lends only commands from now on. */
+    /**
+     * Serves only commands, because this node's state may be wrong. Call it before the first
+     * request.
+     */
     void withholdSnapshots() {
         withholdsSnapshots = true;
     }
 
-    Optional<SnapshotInfo> snapshot(int log) {
-        SnapshotStore store = holdings.snapshots(log);
-        return withholdsSnapshots || store.isDamaged() ? Optional.empty() : store.current();
-    }
-
-    /** The snapshot as a peer can fetch it. Only one that the peer wants is worth an export. */
     private Optional<SnapshotInfo> offer(int log, long positionMin) {
-        return snapshot(log)
-                .filter(snapshot -> positionMin > 0 && snapshot.position() >= positionMin)
-                .flatMap(snapshot -> holdings.snapshots(log).transferable());
+        return withholdsSnapshots || positionMin <= 0
+                ? Optional.empty()
+                : SnapshotSource.offer(holdings.snapshots(log), positionMin);
     }
 
-    /** A peer repeats its request while a slow disk is searched; that must not slow it further. */
+    /**
+     * Caches each peer's last response, so that retries during a search of a slow disk do not
+     * repeat the search.
+     */
     private Found searchOnce(NodeId from, Search search, LogFormat format) throws IOException {
         CachedResponse last = responses.get(from);
         if (last == null || !last.search.equals(search) || last.found.nextLsn() == 0) {
@@ -114,7 +113,12 @@ final class RepairSource {
             }
             found.putAll(wanted);
         }
-        // The largest command leaves no room for the header of a snapshot.
+        check(
+                lsn > last || lsn > search.fromLsn(),
+                "a search from LSN %d would continue at LSN %d, so it would never end",
+                search.fromLsn(),
+                lsn);
+        // Offer a snapshot only without commands: its header may not fit beside a large command.
         return new Found(
                 log,
                 search.fromLsn(),
@@ -140,65 +144,23 @@ final class RepairSource {
         return commands;
     }
 
-    private Chunk chunk(NodeId to, Fetch fetch) throws IOException {
-        Loan loan = loans.get(to);
-        if (loan != null
-                && loan.last.log() == fetch.log()
-                && loan.last.position() == fetch.position()) {
-            if (loan.last.offset() == fetch.offset()) {
-                return loan.last;
-            }
-            if (loan.last.offset() + loan.last.bytes().size() == fetch.offset()) {
-                return read(to, fetch, loan.in);
-            }
-        }
-        Chunk gone = new Chunk(fetch.log(), fetch.position(), fetch.offset(), Bytes.EMPTY);
-        SnapshotInfo current = offer(fetch.log(), fetch.position()).orElse(null);
-        if (current == null || current.position() != fetch.position()) {
-            return gone;
-        }
-        end(to);
-        InputStream in = holdings.snapshots(fetch.log()).open(current);
-        loans.put(to, new Loan(in, gone, link.lanes().nanoTime()));
-        in.skipNBytes(fetch.offset());
-        return read(to, fetch, in);
+    private Chunk chunk(NodeId to, Fetch fetch) {
+        int log = fetch.log();
+        Bytes bytes =
+                withholdsSnapshots
+                        ? Bytes.EMPTY
+                        : snapshots.read(
+                                to, log, holdings.snapshots(log), fetch, link.lanes().nanoTime());
+        return new Chunk(log, fetch.position(), fetch.offset(), bytes);
     }
 
-    private Chunk read(NodeId to, Fetch fetch, InputStream in) throws IOException {
-        Chunk chunk =
-                new Chunk(
-                        fetch.log(),
-                        fetch.position(),
-                        fetch.offset(),
-                        Bytes.wrap(in.readNBytes(link.chunkBytes())));
-        loans.put(to, new Loan(in, chunk, link.lanes().nanoTime()));
-        return chunk;
-    }
-
-    void endIdleLoans() {
+    /** Drops cached responses, and closes snapshots that no peer is reading any more. */
+    void releaseIdle() {
         responses.clear();
-        long now = link.lanes().nanoTime();
-        new TreeMap<>(loans)
-                .forEach(
-                        (peer, loan) -> {
-                            if (now - loan.usedNanos > IDLE_NANOS) {
-                                end(peer);
-                            }
-                        });
-    }
-
-    private void end(NodeId peer) {
-        Loan loan = loans.remove(peer);
-        try {
-            if (loan != null) {
-                loan.in.close();
-            }
-        } catch (IOException e) {
-            LOG.debug("the snapshot that node {} has read cannot be closed", peer, e);
-        }
+        snapshots.closeIdle(link.lanes().nanoTime());
     }
 
     void close() {
-        List.copyOf(loans.keySet()).forEach(this::end);
+        snapshots.close();
     }
 }

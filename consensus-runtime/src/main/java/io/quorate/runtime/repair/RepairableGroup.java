@@ -87,13 +87,25 @@ public final class RepairableGroup {
     }
 
     /** Starts the scrubber for the storage that {@link #open} returned last. */
+    public Scrubber startScrubber(
+            ConsensusEngine engine, Transport transport, Scrubber.Owner owner) {
+        Scrubber.Pace pace =
+                new Scrubber.Pace(
+                        TICK, context.settings().fraction(WalStorageProvider.SCRUB_SHARE));
+        Scrubber scrubber =
+                new Scrubber(Objects.requireNonNull(opened), engine, link(transport), pace, owner);
+        scrubber.start();
+        return scrubber;
+    }
+
+    /**
+     * The former name of {@link #startScrubber}.
+     *
+     * @deprecated use {@link #startScrubber}
+     */
+    @Deprecated
     public Upkeep startUpkeep(ConsensusEngine engine, Transport transport, Upkeep.Owner owner) {
-        Upkeep.Pace pace =
-                new Upkeep.Pace(TICK, context.settings().fraction(WalStorageProvider.SCRUB_SHARE));
-        Upkeep upkeep =
-                new Upkeep(Objects.requireNonNull(opened), engine, link(transport), pace, owner);
-        upkeep.start();
-        return upkeep;
+        return new Upkeep(startScrubber(engine, transport, owner));
     }
 
     /**

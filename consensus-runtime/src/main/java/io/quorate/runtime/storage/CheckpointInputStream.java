@@ -1,5 +1,6 @@
 package io.quorate.runtime.storage;
 
+import io.quorate.runtime.support.DaemonThreads;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -29,9 +30,7 @@ final class CheckpointInputStream extends InputStream {
     CheckpointInputStream(Source source) throws IOException {
         Pipe pipe = Pipe.open();
         in = new BufferedInputStream(Channels.newInputStream(pipe.source()), BUFFER_BYTES);
-        Thread thread = new Thread(() -> export(source, pipe.sink()), "checkpoint-reader");
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.create("checkpoint-reader", () -> export(source, pipe.sink())).start();
     }
 
     private void export(Source source, Pipe.SinkChannel sink) {

@@ -24,7 +24,6 @@ import org.slf4j.LoggerFactory;
 final class CheckpointWriter implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(CheckpointWriter.class);
-    private static final int CHUNK_BYTES = 64 << 10;
 
     private final FileSnapshotStore store;
     private final Disk disk;
@@ -110,19 +109,11 @@ final class CheckpointWriter implements AutoCloseable {
                 DiskFile file = disk.open(files.name(number), true)) {
             file.setSize(0);
             SnapshotOutput out = SnapshotOutput.synced(store, file, 0);
-            byte[] chunk = new byte[CHUNK_BYTES];
-            while (out.size() < size) {
-                if (isCancelled.getAsBoolean()) {
-                    throw new IOException("the snapshot was cancelled");
-                }
-                int read = in.read(chunk, 0, (int) Math.min(chunk.length, size - out.size()));
-                if (read < 0) {
-                    throw new IOException(
-                            original.part().path() + " has fewer than " + size + " bytes");
-                }
-                out.write(chunk, 0, read);
+            out.copyFrom(in, size, isCancelled);
+            if (out.size() < size) {
+                throw new IOException(
+                        original.part().path() + " has fewer than " + size + " bytes");
             }
-            out.flush();
             file.sync();
             copiedBytes += size;
             return new Copy(

@@ -5,6 +5,7 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.NodeId;
 import io.quorate.api.StorageContext;
 import io.quorate.runtime.Invariant;
+import io.quorate.runtime.support.Checksums;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -15,7 +16,6 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -148,13 +148,13 @@ record Manifest(
         for (Map.Entry<Integer, Long> group : released.entrySet()) {
             out.putInt(group.getKey()).putLong(group.getValue());
         }
-        out.putInt(checksum(out, out.position()));
+        out.putInt(Checksums.ofPrefix(out, out.position()));
         return out.flip();
     }
 
     static Manifest decode(ByteBuffer in, String where) {
         int end = in.limit() - Integer.BYTES;
-        if (in.getLong(0) != MAGIC || in.getInt(end) != checksum(in, end)) {
+        if (in.getLong(0) != MAGIC || in.getInt(end) != Checksums.ofPrefix(in, end)) {
             throw corrupt(where, "its checksum or its first bytes are wrong");
         }
         int version = in.getInt(Long.BYTES);
@@ -196,12 +196,6 @@ record Manifest(
         byte[] bytes = new byte[length];
         in.get(bytes);
         return new String(bytes, StandardCharsets.UTF_8);
-    }
-
-    private static int checksum(ByteBuffer buffer, int end) {
-        CRC32C crc = new CRC32C();
-        crc.update(buffer.duplicate().position(0).limit(end));
-        return (int) crc.getValue();
     }
 
     private static RuntimeException corrupt(String where, String detail) {

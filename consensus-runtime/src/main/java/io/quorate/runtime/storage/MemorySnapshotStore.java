@@ -3,13 +3,13 @@ package io.quorate.runtime.storage;
 import io.quorate.api.Bytes;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore;
+import io.quorate.runtime.support.Checksums;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.Optional;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /** Snapshots in memory. */
@@ -65,12 +65,6 @@ final class MemorySnapshotStore implements SnapshotStore {
         }
     }
 
-    private static int checksum(byte[] bytes) {
-        CRC32C crc = new CRC32C();
-        crc.update(bytes, 0, bytes.length);
-        return (int) crc.getValue();
-    }
-
     private final class Own implements Draft {
         private final long position;
         private final Bytes header;
@@ -94,7 +88,9 @@ final class MemorySnapshotStore implements SnapshotStore {
         @Override
         public SnapshotInfo publish() {
             byte[] bytes = out.toByteArray();
-            SnapshotInfo info = new SnapshotInfo(position, header, bytes.length, checksum(bytes));
+            SnapshotInfo info =
+                    new SnapshotInfo(
+                            position, header, bytes.length, Checksums.of(Bytes.wrap(bytes)));
             makeCurrent(info, bytes);
             return info;
         }
@@ -126,7 +122,7 @@ final class MemorySnapshotStore implements SnapshotStore {
         @Override
         public SnapshotInfo publish() throws IOException {
             byte[] bytes = out.toByteArray();
-            if (bytes.length != info.size() || checksum(bytes) != info.crc32c()) {
+            if (bytes.length != info.size() || Checksums.of(Bytes.wrap(bytes)) != info.crc32c()) {
                 out.reset();
                 throw new IOException(
                         "the snapshot at "

@@ -5,11 +5,11 @@ import io.quorate.api.LogListener;
 import io.quorate.api.ReplicaLog;
 import io.quorate.api.SnapshotStore;
 import io.quorate.api.Storage;
+import io.quorate.runtime.support.DaemonThreads;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /** Logs and snapshots in memory, with the contract of those on disk. */
@@ -23,13 +23,7 @@ final class MemoryStorage implements Storage {
 
     MemoryStorage(MemoryContents contents, String threadName) {
         this.contents = contents;
-        this.notifier =
-                Executors.newSingleThreadExecutor(
-                        task -> {
-                            Thread thread = new Thread(task, threadName);
-                            thread.setDaemon(true);
-                            return thread;
-                        });
+        this.notifier = DaemonThreads.serialExecutor(threadName, thread -> {});
     }
 
     @Override

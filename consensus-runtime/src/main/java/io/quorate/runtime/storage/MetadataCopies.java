@@ -1,6 +1,7 @@
 package io.quorate.runtime.storage;
 
 import io.quorate.api.ConsensusError;
+import io.quorate.runtime.support.Checksums;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -8,7 +9,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -120,9 +120,7 @@ final class MetadataCopies {
             ByteBuffer bytes = WalFormat.allocate((int) size);
             RereadingDisk.readUnlessDamaged(file, 0, bytes);
             int end = bytes.clear().limit() - Integer.BYTES;
-            CRC32C crc = new CRC32C();
-            crc.update(bytes.duplicate().limit(end));
-            return bytes.getInt(end) == (int) crc.getValue() ? bytes : null;
+            return bytes.getInt(end) == Checksums.ofPrefix(bytes, end) ? bytes : null;
         }
     }
 }

@@ -2,12 +2,12 @@ package io.quorate.runtime.storage;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
+import io.quorate.runtime.support.Checksums;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
-import java.util.zip.CRC32C;
 
 /**
  * Stores a group's metadata record ({@link io.quorate.api.Storage#note}) in a checksummed file that
@@ -46,7 +46,7 @@ final class NoteFile {
         out.putLong(incarnation.getLeastSignificantBits());
         out.putInt(group);
         note.copyTo(out);
-        out.putInt(checksum(out, out.position()));
+        out.putInt(Checksums.ofPrefix(out, out.position()));
         redundancy.write(disk, name(group), out.flip());
     }
 
@@ -74,7 +74,7 @@ final class NoteFile {
             in.flip();
         }
         int end = in.limit() - Integer.BYTES;
-        if (end < HEADER_BYTES || in.getInt(end) != checksum(in, end)) {
+        if (end < HEADER_BYTES || in.getInt(end) != Checksums.ofPrefix(in, end)) {
             throw corrupt(where, "its checksum is wrong");
         }
         boolean ours =
@@ -105,12 +105,6 @@ final class NoteFile {
                 }
             }
         }
-    }
-
-    private static int checksum(ByteBuffer bytes, int end) {
-        CRC32C crc = new CRC32C();
-        crc.update(bytes.duplicate().position(0).limit(end));
-        return (int) crc.getValue();
     }
 
     private static RuntimeException corrupt(String where, String detail) {

@@ -1,6 +1,7 @@
 package io.quorate.runtime.storage;
 
 import io.quorate.api.SnapshotInfo;
+import io.quorate.runtime.support.DaemonThreads;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
@@ -22,13 +23,11 @@ final class SnapshotExport {
     /** How long the file is kept without use. A failed export is retried after the same time. */
     private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(20);
 
-    private static final int CHUNK_BYTES = 64 << 10;
-
     private final FileSnapshotStore store;
     private final Disk disk;
     private final PublishedSnapshot checkpoint;
     private final String name;
-    private final Thread thread = new Thread(this::run, "snapshot-export");
+    private final Thread thread = DaemonThreads.create("snapshot-export", this::run);
 
     private volatile @Nullable PublishedSnapshot stream;
 
@@ -53,7 +52,6 @@ final class SnapshotExport {
     static SnapshotExport start(
             FileSnapshotStore store, Disk disk, PublishedSnapshot checkpoint, String name) {
         SnapshotExport export = new SnapshotExport(store, disk, checkpoint, name);
-        export.thread.setDaemon(true);
         export.thread.start();
         return export;
     }
@@ -82,14 +80,7 @@ final class SnapshotExport {
             SnapshotOutput out =
                     SnapshotOutput.synced(
                             store, file, SnapshotFormat.stateOffset(info.header().size()));
-            byte[] chunk = new byte[CHUNK_BYTES];
-            for (int read = in.read(chunk); read >= 0; read = in.read(chunk)) {
-                if (cancelled) {
-                    throw new IOException("the export was cancelled");
-                }
-                out.write(chunk, 0, read);
-            }
-            out.flush();
+            out.copyFrom(in, Long.MAX_VALUE, () -> cancelled);
             return new PublishedSnapshot(
                     disk,
                     store.checkpointFiles(),

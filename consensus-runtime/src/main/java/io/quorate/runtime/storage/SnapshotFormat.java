@@ -2,6 +2,7 @@ package io.quorate.runtime.storage;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.SnapshotInfo;
+import io.quorate.runtime.support.Checksums;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -99,7 +100,7 @@ final class SnapshotFormat {
         out.putLong(info.position()).putLong(info.size()).putInt(info.crc32c()).putInt(length);
         info.header().copyTo(out);
         int end = out.capacity() - Integer.BYTES;
-        out.putInt(end, checksum(out, end));
+        out.putInt(end, Checksums.ofPrefix(out, end));
         return out.clear();
     }
 
@@ -118,7 +119,7 @@ final class SnapshotFormat {
         ByteBuffer all = WalFormat.allocate(headerSize(length));
         RereadingDisk.readUnlessDamaged(file, 0, all);
         int end = all.capacity() - Integer.BYTES;
-        if (all.getInt(end) != checksum(all, end)
+        if (all.getInt(end) != Checksums.ofPrefix(all, end)
                 || all.getLong(0) != MAGIC
                 || (all.getInt(VERSION_AT) != WalFormat.VERSION
                         && all.getInt(VERSION_AT) != CHECKPOINT_VERSION)
@@ -194,11 +195,5 @@ final class SnapshotFormat {
             at += read;
         }
         return crc;
-    }
-
-    private static int checksum(ByteBuffer buffer, int end) {
-        CRC32C crc = new CRC32C();
-        crc.update(buffer.duplicate().position(0).limit(end));
-        return (int) crc.getValue();
     }
 }

@@ -2,9 +2,11 @@ package io.quorate.runtime.storage;
 
 import io.quorate.runtime.Invariant;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.zip.CRC32C;
 
 /** Writes the state of a snapshot to its file, and computes its checksum. */
@@ -83,6 +85,26 @@ final class SnapshotOutput extends OutputStream {
             buffer.put(source, from, count);
             from += count;
         }
+    }
+
+    /**
+     * Copies {@code in} until it ends or this stream holds {@code sizeMax} bytes, and then flushes.
+     *
+     * @param isCancelled polled before each read; true makes this method throw
+     */
+    void copyFrom(InputStream in, long sizeMax, BooleanSupplier isCancelled) throws IOException {
+        byte[] chunk = new byte[BUFFER_MAX];
+        while (size() < sizeMax) {
+            if (isCancelled.getAsBoolean()) {
+                throw new IOException("the snapshot was cancelled");
+            }
+            int read = in.read(chunk, 0, (int) Math.min(chunk.length, sizeMax - size()));
+            if (read < 0) {
+                break;
+            }
+            write(chunk, 0, read);
+        }
+        flush();
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.quorate.runtime.storage;
 
+import io.quorate.runtime.support.Checksums;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.UUID;
@@ -129,17 +130,11 @@ final class WalFormat {
 
     /** Stores the checksum of a sector's other bytes in its last four bytes. */
     static void seal(ByteBuffer sector) {
-        sector.putInt(SEAL_AT, sealOf(sector));
+        sector.putInt(SEAL_AT, Checksums.ofPrefix(sector, SEAL_AT));
     }
 
     static boolean isSealed(ByteBuffer sector) {
-        return sector.getInt(SEAL_AT) == sealOf(sector);
-    }
-
-    private static int sealOf(ByteBuffer sector) {
-        CRC32C crc = new CRC32C();
-        crc.update(sector.duplicate().position(0).limit(SEAL_AT));
-        return (int) crc.getValue();
+        return sector.getInt(SEAL_AT) == Checksums.ofPrefix(sector, SEAL_AT);
     }
 
     // ---- batch headers, each at {@code at} of a buffer ----

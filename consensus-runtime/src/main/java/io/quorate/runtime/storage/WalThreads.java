@@ -1,12 +1,12 @@
 package io.quorate.runtime.storage;
 
+import io.quorate.runtime.support.DaemonThreads;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
@@ -27,26 +27,9 @@ final class WalThreads {
      * @param held the lock on the directory, which is closed after both threads have exited
      */
     WalThreads(String name, Closeable held) {
-        this.commit = thread(name);
-        this.files = thread(name + "-files");
+        this.commit = DaemonThreads.serialExecutor(name, own::add);
+        this.files = DaemonThreads.serialExecutor(name + "-files", own::add);
         this.held = held;
-    }
-
-    private ThreadPoolExecutor thread(String name) {
-        return new ThreadPoolExecutor(
-                1,
-                1,
-                0,
-                TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(),
-                task -> {
-                    Thread thread = new Thread(task, name);
-                    thread.setDaemon(true);
-                    own.add(thread);
-                    return thread;
-                },
-                // Tasks submitted after shutdown have nothing left to do.
-                new ThreadPoolExecutor.DiscardPolicy());
     }
 
     WalLanes lanes() {

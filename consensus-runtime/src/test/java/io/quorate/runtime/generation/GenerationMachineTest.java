@@ -10,11 +10,13 @@ import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
+import io.quorate.runtime.InvariantViolation;
 import io.quorate.runtime.generation.GenerationMachine.Closing;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
 class GenerationMachineTest {
@@ -98,6 +100,57 @@ class GenerationMachineTest {
         assertThatThrownBy(() -> apply(1, unknown)).isInstanceOf(IllegalArgumentException.class);
     }
 
+    @Test
+    void aPositionIsNeverAppliedTwice() {
+        apply(1, Bytes.utf8("a"));
+
+        assertBreaks("position 1 is applied after position 1", () -> apply(1, Bytes.utf8("a")));
+    }
+
+    @Test
+    void aLaterGenerationNeitherRewritesNorSkipsNorReplacesTheHistoryBeforeIt() {
+        Generation later =
+                new Generation(
+                        1, "next", Map.of(), Membership.initial(MEMBERS), 9, 7, 1, 1, "first");
+        GenerationMachine rolledBack =
+                new GenerationMachine(state, later, new RecordingListener(), 6);
+
+        assertBreaks("starts after 9", () -> rolledBack.apply(List.of(decision(9, RESULT))));
+        assertBreaks(
+                "lacks commands up to 7", () -> rolledBack.apply(List.of(decision(10, RESULT))));
+        assertBreaks("placeholder", () -> rolledBack.restore(9, InputStream.nullInputStream()));
+        assertThat(state.position).isZero();
+    }
+
+    @Test
+    void aStateThatHasPassedTheSealIsNotHandedOver() {
+        apply(1, Bytes.utf8("a"), CLOSE.encode());
+        state.position = 2;
+
+        assertBreaks("would miss the seal at 2", () -> apply(3, open(2)));
+        assertThat(machine.isOver()).isFalse();
+    }
+
+    @Test
+    void aStateThatHasLostCommandsIsNotHandedOver() {
+        apply(1, Bytes.utf8("a"), CLOSE.encode());
+        state.position = 0;
+
+        assertBreaks("but had reached 1", () -> apply(3, open(2)));
+    }
+
+    @Test
+    void aStateMustReportThePositionOfTheSnapshotItRestored() {
+        state.restoreError = 1;
+
+        assertBreaks(
+                "but reports position 6", () -> machine.restore(5, InputStream.nullInputStream()));
+    }
+
+    static void assertBreaks(String rule, ThrowingCallable call) {
+        assertThatThrownBy(call).isInstanceOf(InvariantViolation.class).hasMessageContaining(rule);
+    }
+
     private static Bytes open(long closedAt) {
         return new Seal.Open(closedAt, MEMBERS, 1, 1).encode();
     }
@@ -135,6 +188,7 @@ class GenerationMachineTest {
     static final class Recorded implements StateMachine {
         private final List<String> commands = new ArrayList<>();
         private long position;
+        private long restoreError;
 
         @Override
         public long lastApplied() {
@@ -164,7 +218,7 @@ class GenerationMachineTest {
 
         @Override
         public void restore(long newPosition, InputStream in) {
-            position = newPosition;
+            position = newPosition + restoreError;
         }
 
         @Override

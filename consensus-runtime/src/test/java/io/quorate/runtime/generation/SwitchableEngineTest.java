@@ -254,6 +254,37 @@ class SwitchableEngineTest {
     }
 
     @Test
+    void ignoresTheOfferOfAPlaceholderSnapshot() throws Exception {
+        begin();
+
+        peer.deliver(
+                new ControlMessage.GenerationReport(
+                        new Generation(3, "next", Map.of(), MEMBERS, 9, 0, 0, 0, "first"),
+                        new SnapshotInfo(9, Bytes.EMPTY, 0, 0)));
+        peer.deliver(
+                new ControlMessage.PrecheckRequest(
+                        7, 0, "next", 1, Map.of(), MEMBERS, Bytes.EMPTY));
+
+        assertThat(peer.next()).isEqualTo(new ControlMessage.PrecheckResponse(7, "", true));
+        assertThat(engine.generation().orElseThrow().number()).isZero();
+    }
+
+    @Test
+    void stopsInsteadOfStartingAGenerationWhoseEpochsGoBack() throws Exception {
+        start =
+                started -> {
+                    started.propose(CLOSE.encode());
+                    started.propose(new Seal.Open(1, MEMBERS.members(), 1, -1).encode());
+                };
+        begin();
+
+        await(() -> engine.status().failure().isPresent());
+        assertThat(engine.status().failure().orElseThrow())
+                .isInstanceOf(ConsensusError.InvariantBroken.class);
+        assertThat(next).isNotDone();
+    }
+
+    @Test
     void refusesForTheReasonOfItsOwner() {
         objection = Optional.of("has a full disk");
         begin();

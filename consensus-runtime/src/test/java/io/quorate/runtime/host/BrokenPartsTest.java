@@ -34,7 +34,7 @@ class BrokenPartsTest {
                 asks(
                         "position 3 is decided after position 1",
                         effects -> effects.decide(3, 1, x())),
-                asks("position 1 is decided behind", effects -> effects.decideInternal(1, 1)),
+                asks("position 1 is decided after", effects -> effects.decideInternal(1, 1)),
                 asks("records below 9 are released", effects -> effects.release(9)),
                 asks("records 1 to 9 are to be loaded", effects -> effects.load(1, 9, 100)),
                 asks("record 3 is empty", effects -> effects.append(Bytes.EMPTY)),

@@ -10,6 +10,7 @@ import io.quorate.api.ProposalResult;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore.Draft;
 import io.quorate.runtime.Input;
+import io.quorate.runtime.transfer.TransferTimer;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -244,7 +245,7 @@ class SnapshotTransferTest {
     void aTransferToAnUnresponsiveReceiverTimesOut() {
         try (Rig sender = withSnapshot()) {
             offer(sender);
-            sender.lanes.pass(SnapshotReceiver.GIVE_UP_NANOS - 1_000_000_000L);
+            sender.lanes.pass(TransferTimer.TIMEOUT_NANOS - 1_000_000_000L);
             assertThat(sent(sender)).isEmpty();
             sender.lanes.pass(2_000_000_000L);
             assertThat(sent(sender)).containsExactly(false);

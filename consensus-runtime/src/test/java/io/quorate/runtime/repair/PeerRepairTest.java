@@ -11,8 +11,10 @@ import io.quorate.api.ConsensusException;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
+import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore;
 import io.quorate.api.Storage;
+import io.quorate.runtime.InvariantViolation;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -102,6 +104,39 @@ class PeerRepairTest {
                                             .isInstanceOf(ConsensusError.StorageFailed.class));
             assertThat(failing.disk.attemptsAfterFailure).as("step %d", step).isZero();
         }
+    }
+
+    @Test
+    void aFormatThatDropsCommandsStopsTheRepairBeforeTheLogIsReplaced() throws IOException {
+        rig.dropsCommands = true;
+        CompletableFuture<Optional<String>> outcome = rig.repair(SELF, PEER);
+
+        rig.deliver(THE_COMMAND);
+
+        assertBroken(outcome, "does not contain the 1 commands");
+        assertThatThrownBy(rig::open).isInstanceOf(ConsensusException.class);
+    }
+
+    @Test
+    void aFormatThatIgnoresTheSnapshotStopsTheRepairInsteadOfFetchingForever() throws IOException {
+        CompletableFuture<Optional<String>> outcome = rig.repair(SELF, PEER);
+
+        rig.deliver(
+                new RepairMessage.Found(
+                        0,
+                        0,
+                        0,
+                        Optional.of(new SnapshotInfo(1, Bytes.EMPTY, 0, 0)),
+                        new TreeMap<>()));
+
+        assertBroken(outcome, "its new snapshot at position 1 covers");
+    }
+
+    private static void assertBroken(CompletableFuture<Optional<String>> outcome, String rule) {
+        assertThatThrownBy(() -> outcome.getNow(Optional.empty()))
+                .cause()
+                .isInstanceOf(InvariantViolation.class)
+                .hasMessageContaining(rule);
     }
 
     private List<RepairMessage.Search> respondWithNothing(int seconds) {

@@ -63,6 +63,9 @@ final class RepairRig implements Transport {
     List<Member> peers = List.of();
     OptionalLong applied = OptionalLong.of(0);
 
+    /** Whether the format is faulty, and drops the commands that are put into a record. */
+    boolean dropsCommands;
+
     private final LogFormats formats = (owner, notes) -> new TreeMap<>(Map.of(0, new OneCommand()));
     private EnvelopeListener listener = (channel, envelope) -> {};
 
@@ -106,7 +109,8 @@ final class RepairRig implements Transport {
     private final class OneCommand implements LogFormat {
         @Override
         public Bytes substitute(Bytes record, Substitution substitution) {
-            return record.slice(0, 1).concat(substitution.of(1, 1, record.slice(1, record.size())));
+            Bytes command = substitution.of(1, 1, record.slice(1, record.size()));
+            return record.slice(0, 1).concat(dropsCommands ? Bytes.EMPTY : command);
         }
 
         @Override

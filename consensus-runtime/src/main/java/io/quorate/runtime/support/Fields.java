@@ -1,9 +1,9 @@
-package io.quorate.runtime.generation;
+package io.quorate.runtime.support;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Member;
-import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
+import io.quorate.api.SnapshotInfo;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -13,28 +13,29 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
  * Encodes and decodes the fields of seals, metadata records and messages. Numbers are big-endian.
  */
-final class Fields {
+public final class Fields {
 
     private static final int COUNT_MAX = 10_000;
 
     /** Writes the fields of one value. */
-    interface Writer {
+    public interface Writer {
         void writeTo(DataOutputStream out) throws IOException;
     }
 
     /** Reads the fields of one value. */
-    interface Reader<T> {
+    public interface Reader<T> {
         T readFrom(DataInputStream in) throws IOException;
     }
 
     private Fields() {}
 
-    static Bytes write(Writer writer) {
+    public static Bytes write(Writer writer) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try {
             writer.writeTo(new DataOutputStream(bytes));
@@ -49,7 +50,7 @@ final class Fields {
      *
      * @throws IllegalArgumentException if the bytes are malformed, too few or too many
      */
-    static <T> T read(Bytes bytes, Reader<T> reader) {
+    public static <T> T read(Bytes bytes, Reader<T> reader) {
         DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes.toByteArray()));
         try {
             T read = reader.readFrom(in);
@@ -62,7 +63,7 @@ final class Fields {
         }
     }
 
-    static int count(DataInputStream in) throws IOException {
+    public static int count(DataInputStream in) throws IOException {
         int count = in.readInt();
         if (count < 0 || count > COUNT_MAX) {
             throw new IllegalArgumentException("a list of " + count);
@@ -70,12 +71,12 @@ final class Fields {
         return count;
     }
 
-    static void bytes(DataOutputStream out, Bytes bytes) throws IOException {
+    public static void bytes(DataOutputStream out, Bytes bytes) throws IOException {
         out.writeInt(bytes.size());
         bytes.writeTo(out);
     }
 
-    static Bytes bytes(DataInputStream in) throws IOException {
+    public static Bytes bytes(DataInputStream in) throws IOException {
         int size = in.readInt();
         if (size < 0 || size > in.available()) {
             throw new IllegalArgumentException("a part of " + size + " bytes");
@@ -83,7 +84,7 @@ final class Fields {
         return Bytes.wrap(in.readNBytes(size));
     }
 
-    static void members(DataOutputStream out, List<Member> members) throws IOException {
+    public static void members(DataOutputStream out, List<Member> members) throws IOException {
         out.writeInt(members.size());
         for (Member member : members) {
             out.writeInt(member.id().value());
@@ -93,7 +94,7 @@ final class Fields {
         }
     }
 
-    static List<Member> members(DataInputStream in) throws IOException {
+    public static List<Member> members(DataInputStream in) throws IOException {
         int count = count(in);
         List<Member> members = new ArrayList<>();
         for (int i = 0; i < count; i++) {
@@ -107,7 +108,8 @@ final class Fields {
         return members;
     }
 
-    static void settings(DataOutputStream out, Map<String, String> settings) throws IOException {
+    public static void settings(DataOutputStream out, Map<String, String> settings)
+            throws IOException {
         out.writeInt(settings.size());
         for (Map.Entry<String, String> setting : new TreeMap<>(settings).entrySet()) {
             out.writeUTF(setting.getKey());
@@ -115,7 +117,7 @@ final class Fields {
         }
     }
 
-    static Map<String, String> settings(DataInputStream in) throws IOException {
+    public static Map<String, String> settings(DataInputStream in) throws IOException {
         int count = count(in);
         Map<String, String> settings = new TreeMap<>();
         for (int i = 0; i < count; i++) {
@@ -124,14 +126,14 @@ final class Fields {
         return settings;
     }
 
-    static void nodes(DataOutputStream out, List<NodeId> nodes) throws IOException {
+    public static void nodes(DataOutputStream out, List<NodeId> nodes) throws IOException {
         out.writeInt(nodes.size());
         for (NodeId node : nodes) {
             out.writeInt(node.value());
         }
     }
 
-    static List<NodeId> nodes(DataInputStream in) throws IOException {
+    public static List<NodeId> nodes(DataInputStream in) throws IOException {
         int count = count(in);
         List<NodeId> nodes = new ArrayList<>();
         for (int i = 0; i < count; i++) {
@@ -140,29 +142,22 @@ final class Fields {
         return nodes;
     }
 
-    static void generation(DataOutputStream out, Generation generation) throws IOException {
-        out.writeInt(generation.number());
-        out.writeUTF(generation.engine());
-        settings(out, generation.settings());
-        out.writeLong(generation.members().version());
-        members(out, generation.members().members());
-        out.writeLong(generation.start());
-        out.writeLong(generation.lastCommand());
-        out.writeLong(generation.versions());
-        out.writeLong(generation.epochs());
-        out.writeUTF(generation.origin());
+    public static void snapshot(DataOutputStream out, Optional<SnapshotInfo> offered)
+            throws IOException {
+        out.writeBoolean(offered.isPresent());
+        if (offered.isPresent()) {
+            SnapshotInfo snapshot = offered.get();
+            out.writeLong(snapshot.position());
+            bytes(out, snapshot.header());
+            out.writeLong(snapshot.size());
+            out.writeInt(snapshot.crc32c());
+        }
     }
 
-    static Generation generation(DataInputStream in) throws IOException {
-        return new Generation(
-                in.readInt(),
-                in.readUTF(),
-                settings(in),
-                new Membership(in.readLong(), members(in)),
-                in.readLong(),
-                in.readLong(),
-                in.readLong(),
-                in.readLong(),
-                in.readUTF());
+    public static Optional<SnapshotInfo> snapshot(DataInputStream in) throws IOException {
+        return in.readBoolean()
+                ? Optional.of(
+                        new SnapshotInfo(in.readLong(), bytes(in), in.readLong(), in.readInt()))
+                : Optional.empty();
     }
 }

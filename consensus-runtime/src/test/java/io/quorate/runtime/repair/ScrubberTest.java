@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A running node finds its log damaged. */
-class UpkeepTest implements Upkeep.Owner {
+class ScrubberTest implements Scrubber.Owner {
 
     private final RepairRig rig = new RepairRig();
     private final List<String> calls = new ArrayList<>();
@@ -21,8 +21,8 @@ class UpkeepTest implements Upkeep.Owner {
 
     @BeforeEach
     void findDamage() {
-        Upkeep.Pace pace = new Upkeep.Pace(Duration.ofSeconds(1), 1);
-        new Upkeep(rig.open(), engine(), rig.link(), pace, this).start();
+        Scrubber.Pace pace = new Scrubber.Pace(Duration.ofSeconds(1), 1);
+        new Scrubber(rig.open(), engine(), rig.link(), pace, this).start();
         rig.disk.without(RepairRig.SEGMENT);
         rig.lanes.runAll();
         rig.lanes.pass(pace.tick().toNanos());

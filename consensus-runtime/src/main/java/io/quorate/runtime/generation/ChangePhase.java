@@ -1,0 +1,52 @@
+package io.quorate.runtime.generation;
+
+/** The state of {@link Succession}. The step numbers are those of GENERATIONS.md. */
+enum ChangePhase {
+
+    /** No engine has been started yet. */
+    NEW,
+
+    /** The newest generation serves, and no earlier one is stored. */
+    SERVING,
+
+    /** An earlier generation serves, to rebuild a state that a crash has rolled back. */
+    REPLAYING,
+
+    /**
+     * Step 3: {@link Seal.Close} is applied, and the leader proposes {@link Seal.Open} or {@link
+     * Seal.Reopen}.
+     */
+    SEALED,
+
+    /** Step 4: the next generation's log and snapshot are being created. */
+    CREATING_STORAGE,
+
+    /** Step 5: the next generation is being added to the stored {@link GenerationChain}. */
+    RECORDING,
+
+    /** Step 6: the next generation's engine is being started. */
+    STARTING_ENGINE,
+
+    /** Step 7: the newest generation serves, and earlier ones are kept until it has a snapshot. */
+    RETIRING;
+
+    /** Whether the old engine has ended and the new one does not serve yet. */
+    boolean isSwitching() {
+        return this == CREATING_STORAGE || this == RECORDING || this == STARTING_ENGINE;
+    }
+
+    /**
+     * Whether {@code next} may follow this phase. Steps 4 and 5 are skipped if the next generation
+     * is already recorded, as in a replay or after joining with a snapshot.
+     */
+    boolean canMoveTo(ChangePhase next) {
+        return switch (this) {
+            case NEW, STARTING_ENGINE -> next != NEW && !next.isSwitching();
+            case SERVING, REPLAYING -> next == SEALED || next == STARTING_ENGINE;
+            case RETIRING -> next == SERVING || next == SEALED || next == STARTING_ENGINE;
+            case SEALED -> next != NEW && next != RECORDING;
+            case CREATING_STORAGE -> next == RECORDING;
+            case RECORDING -> next == STARTING_ENGINE;
+        };
+    }
+}

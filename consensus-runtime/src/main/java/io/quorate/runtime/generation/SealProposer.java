@@ -1,0 +1,104 @@
+package io.quorate.runtime.generation;
+
+import io.quorate.api.EngineStatus;
+import io.quorate.api.Member;
+import io.quorate.api.ProposalResult;
+import io.quorate.runtime.generation.GenerationMachine.Closing;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Proposes the seals that follow {@link Seal.Close} to one generation's engine, one at a time. Used
+ * on the loop lane.
+ */
+final class SealProposer {
+
+    /** How long a follower leaves it to the leader to end a closed generation. */
+    private static final long LEADER_TIMEOUT_NANOS = 1_000_000_000L;
+
+    private final RunningGeneration running;
+    private final Executor loop;
+    private final Runnable onDecided;
+    private boolean isProposing;
+    private long waitingSinceNanos;
+
+    /**
+     * @param onDecided runs on {@code loop} when a proposed seal is decided
+     */
+    SealProposer(RunningGeneration running, Executor loop, Runnable onDecided) {
+        this.running = running;
+        this.loop = loop;
+        this.onDecided = onDecided;
+    }
+
+    /** Starts the timeout after which a follower proposes the ending itself. */
+    void onSealed(long nowNanos) {
+        waitingSinceNanos = nowNanos;
+    }
+
+    /**
+     * Proposes {@link Seal.Open} or {@link Seal.Reopen} for a closed generation, if that is due.
+     */
+    void proposeEndingIfDue(long nowNanos) {
+        Closing closing = running.machine().closing();
+        if (closing == null || running.machine().isOver() || isProposing) {
+            return;
+        }
+        EngineStatus status = running.status();
+        // The status has the final membership only once it shows Close as decided and applied.
+        if (Math.min(status.decided(), status.applied()) < closing.position()) {
+            // An idle engine may be slow to refresh its status.
+            proposeBlankIfIdle();
+        } else if (status.leading() || nowNanos - waitingSinceNanos > LEADER_TIMEOUT_NANOS) {
+            waitingSinceNanos = nowNanos;
+            propose(ending(closing, status));
+        }
+    }
+
+    /**
+     * Opens the next generation with the final members, or cancels the change if one of them was
+     * not prechecked.
+     */
+    private static Seal ending(Closing closing, EngineStatus status) {
+        for (Member member : status.membership().members()) {
+            if (!closing.order().asked().contains(member.id())) {
+                return new Seal.Reopen(
+                        closing.position(),
+                        "node " + member.id() + " has become a member meanwhile");
+            }
+        }
+        return new Seal.Open(
+                closing.position(),
+                status.membership().members(),
+                status.membership().version() + 1,
+                status.epoch());
+    }
+
+    /** Like {@link #proposeBlank}, unless a seal is already in flight. */
+    void proposeBlankIfIdle() {
+        if (!isProposing) {
+            proposeBlank();
+        }
+    }
+
+    /** Makes the group decide one more position, if this node is the leader. */
+    void proposeBlank() {
+        if (running.engine().status().leading()) {
+            propose(new Seal.Blank());
+        }
+    }
+
+    private void propose(Seal seal) {
+        isProposing = true;
+        running.engine()
+                .propose(seal.encode())
+                .whenComplete((result, failure) -> loop.execute(() -> onResult(result)));
+    }
+
+    private void onResult(@Nullable ProposalResult result) {
+        isProposing = false;
+        if (result instanceof ProposalResult.Decided) {
+            onDecided.run();
+        }
+    }
+}

@@ -1,0 +1,142 @@
+package io.quorate.runtime.transfer;
+
+import static io.quorate.runtime.Invariant.check;
+
+import io.quorate.api.NodeId;
+import io.quorate.api.SnapshotInfo;
+import io.quorate.api.SnapshotStore;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Fetches one snapshot from a peer's {@link SnapshotSource}, one chunk at a time, and publishes it
+ * in the local store. An aborted transfer resumes where it stopped, even after a restart.
+ *
+ * <p>Not thread-safe. Its methods block on the disk. After an {@link IOException}, call {@link
+ * #close}.
+ */
+public final class SnapshotFetcher {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotFetcher.class);
+
+    /** Sends a {@link ChunkRequest} to the peer. */
+    public interface Requester {
+        void request(long position, long offset);
+    }
+
+    private final NodeId peer;
+    private final SnapshotInfo snapshot;
+    private final SnapshotStore store;
+    private final TransferTimer timer;
+    private final Requester requester;
+    private final SnapshotStore.Draft draft;
+    private boolean isRequestInFlight;
+
+    /** Starts or resumes a transfer. The first {@link #poll} sends the first request. */
+    public SnapshotFetcher(
+            NodeId peer,
+            SnapshotInfo snapshot,
+            SnapshotStore store,
+            TransferTimer timer,
+            Requester requester)
+            throws IOException {
+        this.peer = peer;
+        this.snapshot = snapshot;
+        this.store = store;
+        this.timer = timer;
+        this.requester = requester;
+        this.draft = store.receive(snapshot);
+        check(
+                draft.size() <= snapshot.size(),
+                "a transfer resumes after byte %d of a snapshot of %d bytes",
+                draft.size(),
+                snapshot.size());
+    }
+
+    public NodeId peer() {
+        return peer;
+    }
+
+    /**
+     * Stores a chunk if it is the next one, and otherwise ignores it. Call {@link #poll}
+     * afterwards.
+     *
+     * @throws IOException if the chunk cannot be written, or the peer no longer has the snapshot
+     */
+    public void onChunk(NodeId from, SnapshotChunk chunk, long nowNanos) throws IOException {
+        if (!from.equals(peer) || !chunk.continues(snapshot, draft.size())) {
+            return;
+        }
+        if (chunk.bytes().isEmpty()) {
+            throw new IOException("its sender no longer has it");
+        }
+        chunk.bytes().writeTo(draft.out());
+        long end = chunk.offset() + chunk.bytes().size();
+        check(
+                draft.size() == end,
+                "a chunk that ends at byte %d was written, but the snapshot has %d bytes",
+                end,
+                draft.size());
+        timer.onProgress(nowNanos);
+        isRequestInFlight = false;
+    }
+
+    /**
+     * Publishes the snapshot if it is complete. Otherwise requests the next chunk, or retries that
+     * request when the retry is due.
+     *
+     * @return true if the snapshot was published, which ends the transfer
+     * @throws IOException if the transfer has timed out, or the snapshot has a wrong checksum or
+     *     cannot be stored
+     */
+    public boolean poll(long nowNanos) throws IOException {
+        if (draft.size() == snapshot.size()) {
+            publish();
+            return true;
+        }
+        if (timer.isTimedOut(nowNanos)) {
+            throw new IOException("its sender does not respond");
+        }
+        if (!isRequestInFlight || timer.isRetryDue(nowNanos)) {
+            isRequestInFlight = true;
+            timer.onRequestSent(nowNanos);
+            requester.request(snapshot.position(), draft.size());
+        }
+        return false;
+    }
+
+    private void publish() throws IOException {
+        draft.publish();
+        close();
+        long stored = store.current().map(SnapshotInfo::position).orElse(0L);
+        check(
+                stored >= snapshot.position(),
+                "a snapshot at position %d was fetched, but the stored one is at %d",
+                snapshot.position(),
+                stored);
+    }
+
+    /** Ends the transfer. The bytes of an incomplete snapshot are kept for a later attempt. */
+    public void close() {
+        closeDraft(draft);
+    }
+
+    /**
+     * Closes the draft of an incoming snapshot. A failure only loses the chance to resume, so it is
+     * just logged.
+     */
+    public static void closeDraft(SnapshotStore.Draft draft) {
+        try {
+            draft.close();
+        } catch (UncheckedIOException e) {
+            LOG.warn("the received part of a snapshot cannot be kept: {}", e.getMessage());
+        }
+    }
+
+    @Override
+    public String toString() {
+        return "the snapshot at position " + snapshot.position() + " from node " + peer;
+    }
+}

@@ -1,0 +1,283 @@
+package io.quorate.runtime.transfer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.ClusterId;
+import io.quorate.api.NodeId;
+import io.quorate.api.Settings;
+import io.quorate.api.SnapshotInfo;
+import io.quorate.api.SnapshotStore;
+import io.quorate.api.Storage;
+import io.quorate.api.StorageContext;
+import io.quorate.runtime.InvariantViolation;
+import io.quorate.runtime.storage.MemoryStorageProvider;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Optional;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A snapshot travels from a {@link SnapshotSource} to a {@link SnapshotFetcher}. */
+class SnapshotFetcherTest {
+
+    private static final NodeId SERVER = NodeId.of(1);
+    private static final NodeId CLIENT = NodeId.of(2);
+    private static final int CHUNK_BYTES = 7;
+    private static final long SECOND = 1_000_000_000L;
+
+    private record Request(long position, long offset) implements ChunkRequest {}
+
+    private record Chunk(long position, long offset, Bytes bytes) implements SnapshotChunk {}
+
+    @TempDir Path directory;
+
+    private final ArrayDeque<Request> requests = new ArrayDeque<>();
+    private final SnapshotSource source = new SnapshotSource(CHUNK_BYTES);
+    private long now = -5 * SECOND;
+    private Storage storage;
+    private SnapshotStore from;
+    private SnapshotStore to;
+
+    @BeforeEach
+    void open() {
+        MemoryStorageProvider provider = new MemoryStorageProvider();
+        storage =
+                provider.open(
+                        new StorageContext(
+                                new ClusterId("transfer"),
+                                SERVER,
+                                "any",
+                                directory,
+                                Settings.defaults(provider)));
+        from = storage.snapshots(1);
+        to = storage.snapshots(2);
+    }
+
+    @AfterEach
+    void close() {
+        storage.close();
+    }
+
+    @Test
+    void arrivesThoughSomeChunksAreLostAndOthersAreDuplicated() throws IOException {
+        SnapshotInfo snapshot = take(10, "a state of more than one chunk");
+        SnapshotFetcher fetcher = fetcher(snapshot);
+        for (int i = 0; !fetcher.poll(now); i++) {
+            Chunk chunk = serve();
+            boolean isLost = i % 3 == 1;
+            if (!isLost) {
+                long end = chunk.offset() + chunk.bytes().size();
+                fetcher.onChunk(SERVER, chunk, now);
+                assertThat(to.receive(snapshot).size()).isEqualTo(end);
+                fetcher.onChunk(SERVER, chunk, now);
+                assertThat(to.receive(snapshot).size()).isEqualTo(end);
+            }
+            now += SECOND;
+        }
+        assertThat(read(to)).isEqualTo("a state of more than one chunk");
+        assertThat(to.current()).contains(snapshot);
+    }
+
+    @Test
+    void continuesThoughANewerSnapshotHasReplacedIt() throws IOException {
+        SnapshotFetcher fetcher = fetcher(take(10, "the older state"));
+        step(fetcher);
+        take(20, "the newer state");
+        step(fetcher);
+        step(fetcher);
+
+        assertThat(fetcher.poll(now)).isTrue();
+        assertThat(read(to)).isEqualTo("the older state");
+    }
+
+    @Test
+    void failsWhenTheSourceNoLongerHasIt() throws IOException {
+        SnapshotFetcher fetcher = fetcher(take(10, "the older state"));
+        take(20, "the newer state");
+
+        assertThatThrownBy(() -> step(fetcher)).hasMessageContaining("no longer has it");
+    }
+
+    @Test
+    void theSourceDropsAReplacedSnapshotThatNobodyReads() throws IOException {
+        SnapshotFetcher fetcher = fetcher(take(10, "the older state"));
+        step(fetcher);
+        take(20, "the newer state");
+
+        source.closeIdle(now + 30 * SECOND);
+        step(fetcher);
+        source.closeIdle(now + 31 * SECOND);
+
+        assertThatThrownBy(() -> step(fetcher)).hasMessageContaining("no longer has it");
+    }
+
+    @Test
+    void aRequestIsRetriedOnlyAfterTheRetryInterval() throws IOException {
+        SnapshotFetcher fetcher = fetcher(take(10, "a state"));
+
+        fetcher.poll(now);
+        fetcher.poll(now + TransferTimer.RETRY_NANOS);
+        assertThat(requests).hasSize(1);
+
+        fetcher.poll(now + TransferTimer.RETRY_NANOS + 1);
+        assertThat(requests).containsExactly(new Request(10, 0), new Request(10, 0));
+    }
+
+    @Test
+    void theTimeoutCountsFromTheLastProgressAndNotFromRetries() throws IOException {
+        SnapshotFetcher fetcher = fetcher(take(10, "a state of more than three chunks"));
+        for (int i = 0; i < 3; i++) {
+            now += TransferTimer.TIMEOUT_NANOS;
+            step(fetcher);
+        }
+        fetcher.poll(now + TransferTimer.TIMEOUT_NANOS);
+
+        assertThatThrownBy(() -> fetcher.poll(now + TransferTimer.TIMEOUT_NANOS + 1))
+                .hasMessageContaining("does not respond");
+    }
+
+    @Test
+    void anAbortedTransferResumesWhereItStopped() throws IOException {
+        SnapshotInfo snapshot = take(10, "two chunks");
+        SnapshotFetcher aborted = fetcher(snapshot);
+        step(aborted);
+        aborted.close();
+        source.close();
+
+        SnapshotFetcher resumed = fetcher(snapshot);
+        step(resumed);
+
+        assertThat(resumed.poll(now)).isTrue();
+        assertThat(read(to)).isEqualTo("two chunks");
+    }
+
+    @Test
+    void chunksOfOtherPeersAndSnapshotsAndOversizedOnesAreIgnored() throws IOException {
+        SnapshotInfo snapshot = take(10, "ab");
+        SnapshotFetcher fetcher = fetcher(snapshot);
+
+        fetcher.onChunk(NodeId.of(3), new Chunk(10, 0, Bytes.utf8("x")), now);
+        fetcher.onChunk(SERVER, new Chunk(11, 0, Bytes.utf8("x")), now);
+        fetcher.onChunk(SERVER, new Chunk(10, 0, Bytes.utf8("xyz")), now);
+
+        assertThat(to.receive(snapshot).size()).isZero();
+    }
+
+    @Test
+    void aSnapshotWithWrongBytesIsNotPublished() throws IOException {
+        SnapshotFetcher fetcher = fetcher(take(10, "ab"));
+        fetcher.onChunk(SERVER, new Chunk(10, 0, Bytes.utf8("xy")), now);
+
+        assertThatThrownBy(() -> fetcher.poll(now)).isInstanceOf(IOException.class);
+        assertThat(to.current()).isEmpty();
+    }
+
+    @Test
+    void theSourceServesNothingOutsideTheSnapshotOrFromAnotherLog() throws IOException {
+        take(10, "a state of two chunks");
+
+        assertThat(source.read(CLIENT, 1, from, new Request(10, -1), now)).isEqualTo(Bytes.EMPTY);
+        assertThat(source.read(CLIENT, 1, from, new Request(10, 99), now)).isEqualTo(Bytes.EMPTY);
+        assertThat(source.read(CLIENT, 1, from, new Request(10, 0), now).toUtf8())
+                .isEqualTo("a state");
+        assertThat(source.read(CLIENT, 2, to, new Request(10, 0), now)).isEqualTo(Bytes.EMPTY);
+    }
+
+    @Test
+    void aDamagedOrTooOldSnapshotIsNotOffered() throws IOException {
+        SnapshotInfo snapshot = take(10, "a state");
+
+        assertThat(SnapshotSource.offer(from, 10)).contains(snapshot);
+        assertThat(SnapshotSource.offer(from, 11)).isEmpty();
+        assertThat(
+                        SnapshotSource.offer(
+                                overriding(SnapshotStore.class, from, "isDamaged", true), 10))
+                .isEmpty();
+    }
+
+    @Test
+    void aStoreThatMiscountsOrLosesTheSnapshotBreaksAnInvariant() throws IOException {
+        SnapshotInfo snapshot = take(10, "ab");
+        SnapshotStore intact = to;
+        SnapshotStore.Draft draft = intact.receive(snapshot);
+
+        to = overriding(SnapshotStore.class, intact, "current", Optional.empty());
+        SnapshotFetcher lost = fetcher(snapshot);
+        step(lost);
+        assertBreaks("was fetched, but", () -> lost.poll(now));
+
+        to =
+                overriding(
+                        SnapshotStore.class,
+                        intact,
+                        "receive",
+                        overriding(SnapshotStore.Draft.class, draft, "size", 3L));
+        assertBreaks("resumes after byte 3", () -> fetcher(snapshot));
+
+        to =
+                overriding(
+                        SnapshotStore.class,
+                        intact,
+                        "receive",
+                        overriding(SnapshotStore.Draft.class, draft, "size", 0L));
+        assertBreaks("ends at byte 2", () -> step(fetcher(snapshot)));
+        assertBreaks("chunks of 0 bytes", () -> new SnapshotSource(0));
+    }
+
+    private static void assertBreaks(String rule, ThrowingCallable call) {
+        assertThatThrownBy(call).isInstanceOf(InvariantViolation.class).hasMessageContaining(rule);
+    }
+
+    /** A view of {@code real} in which one method returns a fixed result. */
+    private static <T> T overriding(Class<T> type, T real, String name, Object result) {
+        return type.cast(
+                Proxy.newProxyInstance(
+                        type.getClassLoader(),
+                        new Class<?>[] {type},
+                        (proxy, method, arguments) ->
+                                method.getName().equals(name)
+                                        ? result
+                                        : method.invoke(real, arguments)));
+    }
+
+    private void step(SnapshotFetcher fetcher) throws IOException {
+        assertThat(fetcher.poll(now)).isFalse();
+        fetcher.onChunk(SERVER, serve(), now);
+    }
+
+    private Chunk serve() {
+        Request request = requests.remove();
+        return new Chunk(
+                request.position(), request.offset(), source.read(CLIENT, 1, from, request, now));
+    }
+
+    private SnapshotFetcher fetcher(SnapshotInfo snapshot) throws IOException {
+        return new SnapshotFetcher(
+                SERVER,
+                snapshot,
+                to,
+                new TransferTimer(now),
+                (position, offset) -> requests.add(new Request(position, offset)));
+    }
+
+    private SnapshotInfo take(long position, String state) throws IOException {
+        try (SnapshotStore.Draft draft = from.create(position, Bytes.utf8("header"))) {
+            Bytes.utf8(state).writeTo(draft.out());
+            return draft.publish();
+        }
+    }
+
+    private static String read(SnapshotStore store) throws IOException {
+        try (InputStream in = store.open(store.current().orElseThrow())) {
+            return Bytes.wrap(in.readAllBytes()).toUtf8();
+        }
+    }
+}
