@@ -26,7 +26,7 @@ public final class LeasePromise {
     public LeasePromise(Duration tick, int electionTicks, int leasePercent) {
         this.electionTicks = electionTicks;
         this.leasePercent = leasePercent;
-        // The current tick may end at any moment, so it does not count.
+        // The next tick may come at any moment, so only electionTicks - 1 intervals are certain.
         this.millis = leasePercent > 0 ? tick.multipliedBy(electionTicks - 1L).toMillis() : 0;
     }
 

@@ -20,20 +20,20 @@ public final class VotesLeft {
      * responsive, because the leader waits for them to catch up.
      *
      * @param now the membership before the change
-     * @param answers tests whether a current voter has recently responded to the leader
+     * @param responds tests whether a current voter has recently responded to the leader
      * @param canDecide tests whether the given responsive nodes form a quorum of the new voters
      */
     public static Optional<ConsensusError> refusal(
             Membership now,
             MembershipChange change,
-            Predicate<NodeId> answers,
+            Predicate<NodeId> responds,
             Predicate<Predicate<NodeId>> canDecide) {
         List<NodeId> left = new Membership(0, change.members()).voters();
         if (change.forced() || left.containsAll(now.voters())) {
             return Optional.empty();
         }
         List<NodeId> unresponsive = new ArrayList<>(left);
-        unresponsive.removeIf(voter -> !now.voters().contains(voter) || answers.test(voter));
+        unresponsive.removeIf(voter -> !now.voters().contains(voter) || responds.test(voter));
         if (unresponsive.isEmpty() || canDecide.test(voter -> !unresponsive.contains(voter))) {
             return Optional.empty();
         }

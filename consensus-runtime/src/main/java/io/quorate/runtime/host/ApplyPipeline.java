@@ -50,7 +50,7 @@ final class ApplyPipeline {
     private boolean busy;
 
     /** The highest position passed to the state machine. Apply lane only. */
-    private long given;
+    private long lastPassed;
 
     /**
      * @param onApplied receives, on the apply lane, the last position of each batch after its
@@ -216,9 +216,9 @@ final class ApplyPipeline {
     private void applyNew(List<Item> items) {
         long contained = stateMachine.lastApplied();
         Invariant.check(
-                contained >= given,
+                contained >= lastPassed,
                 "the state machine was given position %d, and has gone back to %d",
-                given,
+                lastPassed,
                 contained);
         int first = 0;
         while (first < items.size() && items.get(first).decision().position() <= contained) {
@@ -244,12 +244,12 @@ final class ApplyPipeline {
                 "the state machine returned %d results for %d decisions",
                 results.size(),
                 decisions.size());
-        given = decisions.get(decisions.size() - 1).position();
+        lastPassed = decisions.get(decisions.size() - 1).position();
         long contained = stateMachine.lastApplied();
         Invariant.check(
-                contained >= given,
+                contained >= lastPassed,
                 "the state machine has applied position %d, but reports position %d",
-                given,
+                lastPassed,
                 contained);
         for (int from = 0; from < results.size(); from += BURST_RESULTS_MAX) {
             int first = from;

@@ -230,7 +230,7 @@ final class BootHandshake {
      * Compares the boot that a peer remembers with this node's storage, and stops if data was lost.
      */
     private void onAck(NodeId from, IntroductionAck ack) {
-        if (!ack.asked().equals(self.opening())) {
+        if (!ack.introduced().equals(self.opening())) {
             return;
         }
         Boot known = ack.known();

@@ -61,10 +61,10 @@ final class HostMessages {
     /**
      * The response to an {@link Introduction}.
      *
-     * @param asked the ID of the boot that was introduced
+     * @param introduced the ID of the boot that was introduced
      * @param known the introducing node's latest boot that the responder has durably stored
      */
-    record IntroductionAck(UUID asked, Boot known) {}
+    record IntroductionAck(UUID introduced, Boot known) {}
 
     /**
      * An offered snapshot, with the encoded message that the core passed to {@code sendSnapshot}.
@@ -163,7 +163,7 @@ final class HostMessages {
 
     static Bytes ack(IntroductionAck ack) {
         ByteBuffer out = ByteBuffer.allocate(INTRODUCTION_BYTES);
-        KnownBoots.write(out, ack.asked());
+        KnownBoots.write(out, ack.introduced());
         ack.known().writeTo(out);
         return Bytes.wrap(out.array());
     }

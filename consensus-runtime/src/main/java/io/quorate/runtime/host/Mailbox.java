@@ -132,7 +132,7 @@ final class Mailbox<T> {
     private void work() {
         List<T> batch;
         synchronized (this) {
-            // The objects that the loop lane uses have no locks.
+            // The core and the host's tables have no locks, so two batches must never overlap.
             if (worker != null) {
                 throw Invariant.violation(
                         Thread.currentThread() + " and " + worker + " work on one mailbox");

@@ -24,10 +24,10 @@ record Identity(ClusterId cluster, NodeId node, String engine, UUID incarnation)
         check("engine", where, context.engine(), engine);
     }
 
-    private static void check(String what, String where, Object asked, Object found) {
-        if (!asked.equals(found)) {
+    private static void check(String what, String where, Object expected, Object found) {
+        if (!expected.equals(found)) {
             throw new ConsensusError.Mismatch(
-                            what + " in " + where, asked.toString(), found.toString())
+                            what + " in " + where, expected.toString(), found.toString())
                     .asException();
         }
     }

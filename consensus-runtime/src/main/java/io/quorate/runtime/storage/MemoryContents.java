@@ -40,10 +40,10 @@ final class MemoryContents {
         check("engine", engine, context.engine());
     }
 
-    private void check(String what, Object mine, Object asked) {
-        if (!mine.equals(asked)) {
+    private void check(String what, Object mine, Object expected) {
+        if (!mine.equals(expected)) {
             throw new ConsensusError.Mismatch(
-                            what + " in " + owner.directory(), asked.toString(), mine.toString())
+                            what + " in " + owner.directory(), expected.toString(), mine.toString())
                     .asException();
         }
     }

@@ -59,13 +59,13 @@ final class Segment implements AutoCloseable {
      * Creates a segment durably by reusing the file of a released one. The old batches in the file
      * become invalid, because their checksums cover the old segment number.
      *
-     * @param given the name of the file to reuse, which must have the new segment's size
+     * @param reused the name of the file to reuse, which must have the new segment's size
      * @throws DiskFullException if the file system needs free space even to overwrite bytes; the
      *     file is then removed, which frees some space
      */
-    static Segment recycle(Disk disk, String given, UUID incarnation, long number, long size)
+    static Segment recycle(Disk disk, String reused, UUID incarnation, long number, long size)
             throws IOException {
-        disk.rename(given, TEMPORARY);
+        disk.rename(reused, TEMPORARY);
         try (DiskFile file = disk.open(TEMPORARY, false)) {
             file.write(0, WalFormat.segmentHeader(incarnation, number, size));
             file.sync();

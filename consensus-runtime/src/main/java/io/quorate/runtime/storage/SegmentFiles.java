@@ -130,11 +130,11 @@ final class SegmentFiles implements AutoCloseable {
     private void create() throws IOException {
         long number = manifest.lastSegment() + 1;
         UUID incarnation = manifest.identity().incarnation();
-        String given = retired.poll();
+        String reused = retired.poll();
         Segment created =
-                given == null
+                reused == null
                         ? Segment.create(disk, incarnation, number, segmentBytes)
-                        : Segment.recycle(disk, given, incarnation, number, segmentBytes);
+                        : Segment.recycle(disk, reused, incarnation, number, segmentBytes);
         try {
             write(manifest.withSegment(number));
         } catch (DiskFullException e) {

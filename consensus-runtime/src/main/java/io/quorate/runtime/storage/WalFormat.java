@@ -87,8 +87,8 @@ final class WalFormat {
 
     /** The largest record that fits into a segment, with headers and padding. */
     static int recordBytesMax(long segmentBytes) {
-        long room = segmentBytes - FIRST_BATCH - BATCH_HEADER - RECORD_HEADER - Long.BYTES;
-        return (int) Math.min(RECORD_BYTES_MAX, room);
+        long capacity = segmentBytes - FIRST_BATCH - BATCH_HEADER - RECORD_HEADER - Long.BYTES;
+        return (int) Math.min(RECORD_BYTES_MAX, capacity);
     }
 
     /** The space that a record with this payload size occupies in a batch. */
