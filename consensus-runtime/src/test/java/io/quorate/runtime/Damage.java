@@ -61,7 +61,7 @@ public record Damage(Kind kind, int index, byte value) {
 
     /** The decoder under test. */
     public interface Decoder {
-        void decode(Bytes bytes) throws IOException;
+        Object decode(Bytes bytes) throws IOException;
     }
 
     private static Bytes single(int value) {

@@ -261,14 +261,14 @@ class StorageCodecsTest {
     private static Bytes batchHeader(long number, int body, int records) {
         ByteBuffer header = WalFormat.allocate(WalFormat.BATCH_HEADER);
         WalFormat.putBatchHeader(header, 0, LOCATION, number, body, records);
-        return Bytes.wrap(header.array());
+        return Bytes.copyOf(header);
     }
 
     private static Bytes logRecord(long lsn, Bytes payload) {
         ByteBuffer record = WalFormat.allocate(WalFormat.RECORD_HEADER + payload.size());
         payload.copyTo(record.position(WalFormat.RECORD_HEADER));
         WalFormat.putRecordHeader(record, 0, LOCATION, payload.size(), GROUP, lsn);
-        return Bytes.wrap(record.array());
+        return Bytes.copyOf(record.clear());
     }
 
     private static Bytes outlines(long lsn, Bytes outline) {
