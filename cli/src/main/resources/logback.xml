@@ -5,7 +5,7 @@
       <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level [%thread] %logger{0}: %msg%n</pattern>
     </encoder>
   </appender>
-  <!-- A command tells of its failure itself. Nodes set levels by their config. -->
+  <!-- Commands report their own failures. Nodes take the level from their config. -->
   <logger name="io.quorate" level="WARN"/>
   <root level="ERROR">
     <appender-ref ref="stderr"/>

@@ -13,7 +13,7 @@ final class BoundedClose {
     private final Runnable close;
     private final Duration timeout;
     private final Consumer<Throwable> onFailure;
-    private @Nullable CompletableFuture<Boolean> ended;
+    private @Nullable CompletableFuture<Boolean> closed;
 
     /**
      * @param onFailure receives the exception of {@code close}, or a {@link
@@ -25,14 +25,14 @@ final class BoundedClose {
         this.onFailure = onFailure;
     }
 
-    /** Begins to close, unless this has begun, and waits for the end. */
+    /** Starts closing, unless another call has, and waits until it completes or times out. */
     void await() {
-        begun().join();
+        start().join();
     }
 
-    private synchronized CompletableFuture<Boolean> begun() {
-        if (ended == null) {
-            ended =
+    private synchronized CompletableFuture<Boolean> start() {
+        if (closed == null) {
+            closed =
                     CompletableFuture.runAsync(close, DaemonThreads.named("close"))
                             .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
                             .handle(
@@ -43,6 +43,6 @@ final class BoundedClose {
                                         return failure == null;
                                     });
         }
-        return ended;
+        return closed;
     }
 }

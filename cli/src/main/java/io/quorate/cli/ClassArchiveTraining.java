@@ -70,7 +70,7 @@ final class ClassArchiveTraining {
         String folder = ClusterFolder.DEFAULT_PATH.toString();
         Main.run(out, out, "init", folder, "--client-port=0", "--peer-port=0", "--http-port=0");
         StandardOutput.open().println("standard output");
-        Main.runTyped(StandardOutput.open(), out, "kv", "get", "key", "--timeout", "1");
+        Main.runRaw(StandardOutput.open(), out, "kv", "get", "key", "--timeout", "1");
     }
 
     private String awaitEndpoints() throws InterruptedException {

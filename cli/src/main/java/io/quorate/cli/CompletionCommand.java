@@ -12,9 +12,9 @@ import picocli.CommandLine.Parameters;
 /** {@code quorate completion}. */
 @Command(
         name = "completion",
-        description = "Prints a script by which a shell completes commands and options (Tab).",
+        description = "Prints a script for tab completion of commands and options.",
         footer = {
-            // In bash 3.2, which Macs have, 'source' reads nothing from a pipe.
+            // In bash 3.2, which macOS ships, 'source' reads nothing from a pipe.
             "  eval \"$(quorate completion bash)\"     # in ~/.bashrc",
             "  source <(quorate completion zsh)      # in ~/.zshrc",
             "  quorate completion fish | source      # in ~/.config/fish/config.fish"

@@ -70,8 +70,7 @@ final class ConfigCommand extends BaseCommand {
             @Option(
                             names = "--convert",
                             description =
-                                    "Prints the config as Quorate writes it, also if it has the"
-                                            + " form of another program.")
+                                    "Prints the config in Quorate's format, even if it is in that of another program.")
                     boolean convert,
             @Option(names = "--json", description = "Prints one JSON object.") boolean json) {
         options.file(file);
@@ -80,7 +79,8 @@ final class ConfigCommand extends BaseCommand {
                         .orElseThrow(
                                 () -> new UsageException("name a file: quorate config check FILE"));
         Config config = options.config(System.getenv());
-        List<NodeId> nodes = options.isOfOne() ? options.node(config).stream().toList() : List.of();
+        List<NodeId> nodes =
+                options.isNodeGiven() ? options.node(config).stream().toList() : List.of();
         List<Mistake> mistakes = ConfigFiles.mistakes(config, nodes);
         if (mistakes.isEmpty()) {
             nodes.forEach(node -> ConfigFiles.nodeConfig(config, node));

@@ -3,27 +3,27 @@ package io.quorate.cli;
 import java.security.Security;
 
 /**
- * Makes Java look up the host of each new connection. By default it caches an address for 30 s, and
- * a failed lookup for 10 s, but a moved container has another address at once.
+ * Turns off the JVM's DNS cache. By default it keeps an address for 30 s and a failed lookup for 10
+ * s, but a container that is moved gets a new address at once.
  */
 final class DnsCache {
 
-    private static final String FOUND = "networkaddress.cache.ttl";
-    private static final String FAILED = "networkaddress.cache.negative.ttl";
+    private static final String SUCCESS_TTL = "networkaddress.cache.ttl";
+    private static final String FAILURE_TTL = "networkaddress.cache.negative.ttl";
 
-    /** Java's own default. */
-    private static final String FAILED_DEFAULT = "10";
+    /** The JVM's default, in seconds. */
+    private static final String FAILURE_TTL_DEFAULT = "10";
 
     private DnsCache() {}
 
-    /** Takes effect before the first lookup alone. Settings of the user stay. */
+    /** Must be called before the first lookup. Values that the user has set stay in effect. */
     static void disable() {
-        if (Security.getProperty(FOUND) == null
+        if (Security.getProperty(SUCCESS_TTL) == null
                 && System.getProperty("sun.net.inetaddr.ttl") == null) {
-            Security.setProperty(FOUND, "0");
+            Security.setProperty(SUCCESS_TTL, "0");
         }
-        if (FAILED_DEFAULT.equals(Security.getProperty(FAILED))) {
-            Security.setProperty(FAILED, "0");
+        if (FAILURE_TTL_DEFAULT.equals(Security.getProperty(FAILURE_TTL))) {
+            Security.setProperty(FAILURE_TTL, "0");
         }
     }
 }

@@ -53,13 +53,11 @@ final class DownCommand extends JsonCommand {
             names = "--wait",
             paramLabel = "SECONDS",
             description =
-                    "How long each may take to stop before it is killed (default:"
-                            + " ${DEFAULT-VALUE} s).")
+                    "How long each node may take to stop before it is killed (default: "
+                            + "${DEFAULT-VALUE} s).")
     private double seconds = 30;
 
-    @Option(
-            names = "--kill",
-            description = "Kills them at once, as a crash would, to see what the others do.")
+    @Option(names = "--kill", description = "Kills the processes at once, to simulate a crash.")
     private boolean kill;
 
     @Override

@@ -15,19 +15,18 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * Finds the nodes that {@code quorate up} has started and that no longer serve. Their process has
- * ended, or the node has stopped for good, after which the process of an older version keeps
- * running.
+ * Finds the nodes that {@code quorate up} has started and that no longer serve. Usually their
+ * process has exited. The process of an older build keeps running after its node has stopped.
  */
 final class ExitedNodes {
 
-    /** A node that has stopped closes within this time. */
-    private static final Duration ENDING = Duration.ofSeconds(25);
+    /** The longest time that a stopped node needs to close. */
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(25);
 
     private static final long PAUSE_MILLIS = 50;
 
     private enum State {
-        RUNS,
+        RUNNING,
         STOPPED,
         SILENT
     }
@@ -35,44 +34,44 @@ final class ExitedNodes {
     private final String cluster;
     private final ClusterFolder folder;
     private final Function<NodeId, StatusReply> status;
-    private final Deadline silenceDeadline;
+    private final Deadline answerDeadline;
     private final Map<NodeId, String> reasons = new TreeMap<>();
 
     ExitedNodes(LocalCluster cluster) {
-        this(cluster.name(), cluster.folder(), cluster::status, ENDING);
+        this(cluster.name(), cluster.folder(), cluster::status, CLOSE_TIMEOUT);
     }
 
     /**
-     * @param status asks a node, and throws the exceptions of a client
-     * @param silence how long to wait for answers, for all nodes together
+     * @param status requests the status of a node, and throws the client's exception on failure
+     * @param answerTimeout how long to wait for answers, in total for all nodes
      */
     ExitedNodes(
             String cluster,
             ClusterFolder folder,
             Function<NodeId, StatusReply> status,
-            Duration silence) {
+            Duration answerTimeout) {
         this.cluster = cluster;
         this.folder = folder;
         this.status = status;
-        this.silenceDeadline = Deadline.after(silence);
+        this.answerDeadline = Deadline.after(answerTimeout);
     }
 
-    /** The reason why a node has ended; empty if it runs, or was never started. */
+    /** Why a node has exited; empty if it is running, or was never started. */
     Optional<String> reason(NodeId node) {
         return Optional.ofNullable(reasons.get(node));
     }
 
-    /** The process of a node, unless it has ended. One whose node has stopped is ended now. */
+    /** The process of a node, if it is running. Terminates a process whose node has stopped. */
     Optional<ProcessHandle> running(NodeId node) throws IOException, InterruptedException {
         Optional<ProcessHandle> process = folder.process(node);
         while (process.isPresent()) {
             State state = state(node);
             if (state == State.STOPPED) {
-                folder.stop(node, process.get(), Deadline.after(ENDING));
+                folder.stop(node, process.get(), Deadline.after(CLOSE_TIMEOUT));
                 return Optional.empty();
             }
             // A silent node is still starting, or is about to exit.
-            if (state == State.RUNS || !silenceDeadline.pause(PAUSE_MILLIS)) {
+            if (state == State.RUNNING || !answerDeadline.pause(PAUSE_MILLIS)) {
                 return process;
             }
             process = folder.process(node);
@@ -90,17 +89,18 @@ final class ExitedNodes {
         try {
             reply = status.apply(node);
         } catch (RuntimeException e) {
-            return isRefusal(e) ? State.RUNS : State.SILENT;
+            return isRefusal(e) ? State.RUNNING : State.SILENT;
         }
-        boolean isAnother = reply.getNode() != node.value() || !reply.getCluster().equals(cluster);
-        if (isAnother || !NodeHealth.of(reply).isStopped()) {
-            return State.RUNS;
+        boolean isOtherServer =
+                reply.getNode() != node.value() || !reply.getCluster().equals(cluster);
+        if (isOtherServer || !NodeHealth.of(reply).isStopped()) {
+            return State.RUNNING;
         }
         reasons.put(node, reply.getExplanation());
         return State.STOPPED;
     }
 
-    /** Whether a server has answered, and will repeat its answer. */
+    /** Whether a server has rejected the call, which proves that it is running. */
     private static boolean isRefusal(RuntimeException failure) {
         return CommandRunner.cause(failure) instanceof KvClientException refusal
                 && (refusal.isDenied() || refusal.isInvalid());

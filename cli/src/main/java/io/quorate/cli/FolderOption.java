@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The folder of a cluster of background processes, as an option. */
+/** The option {@code --dir} of {@code up} and {@code down}: the folder of the cluster. */
 final class FolderOption {
 
     @Option(
@@ -26,13 +26,10 @@ final class FolderOption {
         return new ClusterFolder(chosen);
     }
 
-    /**
-     * The option that names this folder in another command; empty if the command finds it without
-     * one.
-     */
+    /** The option that selects this folder in a suggested command; empty if none is needed. */
     String again() {
-        boolean isFound =
+        boolean isDefault =
                 directory == null && !System.getenv().containsKey(ClusterFolder.ENDPOINTS_VARIABLE);
-        return isFound ? "" : " --dir " + ShellWord.of(folder().path());
+        return isDefault ? "" : " --dir " + ShellWord.of(folder().path());
     }
 }

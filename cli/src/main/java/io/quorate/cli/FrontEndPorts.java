@@ -10,7 +10,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Spec;
 
-/** The option {@code --NAME-port} for each further client protocol on the class path. */
+/** Adds the option {@code --NAME-port} for each client protocol other than gRPC. */
 @Command
 final class FrontEndPorts {
 
@@ -42,7 +42,7 @@ final class FrontEndPorts {
                 .collect(Collectors.joining(", "));
     }
 
-    /** The first port of each protocol that is to be served. A negative port means none. */
+    /** The first node's port for each protocol to serve. A negative port disables a protocol. */
     Map<String, Integer> given() {
         Map<String, Integer> ports = new TreeMap<>();
         options.forEach(

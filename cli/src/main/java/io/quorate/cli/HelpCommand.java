@@ -16,7 +16,10 @@ import picocli.CommandLine.Parameters;
         footer = {"  quorate help", "  quorate help kv get"})
 final class HelpCommand extends BaseCommand {
 
-    @Parameters(paramLabel = "COMMAND", arity = "0..*", description = "Its words.")
+    @Parameters(
+            paramLabel = "COMMAND",
+            arity = "0..*",
+            description = "The command, such as 'kv get'.")
     private List<String> words = new ArrayList<>();
 
     @Override

@@ -21,20 +21,20 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The addresses at which a node listens. The previous process may still hold a port, and a system
- * that has just started may not know a name or address yet.
+ * Waits until a node can bind its listen addresses. The previous process may still hold a port, and
+ * on a machine that has just booted, a host name or address may not be available yet.
  */
 final class ListenAddresses {
 
-    /** Longer than Java remembers that a name is unknown. */
+    /** Longer than the JVM caches a failed DNS lookup by default. */
     static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private static final long PAUSE_MILLIS = 250;
 
-    /** Why a node cannot listen, and what a person can do if it stays so. */
+    /** Why a node cannot bind an address, and what the operator can do if that persists. */
     record Problem(String cause, String advice) {
 
-        /** The system may translate its message, so another port tells what the trouble is. */
+        /** The OS may localize its message, so a test with another port determines the cause. */
         static Problem of(IOException failure, boolean otherPortWorks) {
             if (failure instanceof UnknownHostException) {
                 return new Problem(
@@ -52,17 +52,17 @@ final class ListenAddresses {
     private ListenAddresses() {}
 
     /**
-     * Waits until the node can listen at all of them.
+     * Waits until all addresses of the node can be bound.
      *
-     * @param tell receives the reason for waiting
-     * @throws UsageException if the node may not listen there
-     * @throws IllegalStateException if it took too long
+     * @param log receives the reason for waiting
+     * @throws UsageException if this user may not bind one of them
+     * @throws IllegalStateException after the timeout
      */
-    static void await(NodeConfig config, Duration timeout, Consumer<String> tell)
+    static void await(NodeConfig config, Duration timeout, Consumer<String> log)
             throws InterruptedException {
         Deadline deadline = Deadline.after(timeout);
         for (HostPort address : of(config)) {
-            String told = "";
+            String logged = "";
             Optional<Problem> problem = problem(address);
             while (problem.isPresent()) {
                 String why = "node " + config.self() + " cannot listen at " + address;
@@ -70,9 +70,9 @@ final class ListenAddresses {
                 if (!deadline.pause(PAUSE_MILLIS)) {
                     throw new IllegalStateException(why + "; " + problem.get().advice());
                 }
-                if (!why.equals(told)) {
-                    tell.accept(why + "; it waits for up to " + timeout.toSeconds() + " s");
-                    told = why;
+                if (!why.equals(logged)) {
+                    log.accept(why + "; it waits for up to " + timeout.toSeconds() + " s");
+                    logged = why;
                 }
 
                 problem = problem(address);
@@ -104,7 +104,7 @@ final class ListenAddresses {
                 .map(own -> bind.isEmpty() ? own : new HostPort(bind, own.port()));
     }
 
-    /** The problem with listening on an address now, if it may disappear with time. */
+    /** Attempts to bind an address, and returns the problem if it may be temporary. */
     private static Optional<Problem> problem(HostPort address) {
         try {
             probe(address.host(), address.port());
@@ -118,7 +118,7 @@ final class ListenAddresses {
             }
             return Optional.of(Problem.of(e, hasFreePort(address.host())));
         } catch (IOException e) {
-            // The node says it better.
+            // The node reports this error more precisely when it starts.
             return Optional.empty();
         }
     }

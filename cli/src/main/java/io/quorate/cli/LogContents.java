@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** A summary of a log as it is read: counts, and its newest records. */
+/** Collects a summary of a write-ahead log while it is read: totals, and the newest records. */
 final class LogContents implements StorageReport.RecordVisitor {
 
     private static final RecordSummary UNKNOWN = new RecordSummary("?", 0, 0, 0);
@@ -27,7 +27,7 @@ final class LogContents implements StorageReport.RecordVisitor {
     private long count;
     private long bytes;
 
-    /** A record. */
+    /** A log record, with its location on disk and the engine's description of it. */
     record Line(int group, long lsn, String file, long offset, int bytes, RecordSummary summary) {
         Json json() {
             return new Json()
@@ -43,7 +43,7 @@ final class LogContents implements StorageReport.RecordVisitor {
         }
     }
 
-    /** The positions and epochs in the records of a group; 0 stands for none. */
+    /** The range of positions and epochs in the records of a group; 0 means none. */
     record Span(long firstPosition, long lastPosition, long firstEpoch, long lastEpoch) {
 
         static final Span NONE = new Span(0, 0, 0, 0);
@@ -74,7 +74,7 @@ final class LogContents implements StorageReport.RecordVisitor {
         this.newestMax = newestMax;
     }
 
-    /** Forgets what was read, for another reading with the engine of each group. */
+    /** Resets the summary for a second pass, which decodes each group with its own engine. */
     void restartWith(Map<Integer, String> engines) {
         engines.forEach((group, name) -> enginesByGroup.put(group, Providers.engines().find(name)));
         newest.clear();
@@ -102,7 +102,7 @@ final class LogContents implements StorageReport.RecordVisitor {
         }
     }
 
-    /** A record with a valid checksum may still not come from its engine. */
+    /** Decodes a record. One that the engine rejects is corrupt, despite its valid checksum. */
     private RecordSummary summary(int group, String file, long offset, Bytes record) {
         try {
             return enginesByGroup

@@ -64,11 +64,11 @@ public final class Main extends BaseCommand implements Subcommands.Group {
         throw new CommandLine.ParameterException(spec.commandLine(), "Name a command.");
     }
 
-    /** Runs the command and ends the process. */
+    /** Runs the command, and exits with its exit code. */
     public static void main(String[] args) {
-        // Programs read the output, so its digits and letters do not depend on the locale.
+        // Programs parse the output, so it must not depend on the locale.
         Locale.setDefault(Locale.ROOT);
-        // Else picocli looks for a class of Groovy in every jar, and for converters that no option
+        // Otherwise picocli searches every jar for Groovy, and loads converters that no option
         // needs.
         System.setProperty("picocli.disable.closures", "true");
         System.setProperty("picocli.converters.excludes", "java[.].*");
@@ -83,11 +83,11 @@ public final class Main extends BaseCommand implements Subcommands.Group {
         }
         StandardOutput out = StandardOutput.open();
         PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
-        int exit = runTyped(out, err, args);
+        int exit = runRaw(out, err, args);
         out.flush();
         if (out.failure().isPresent()) {
             exit = exit == ExitCode.DONE ? ExitCode.FAILED : exit;
-            if (!out.isLeft()) {
+            if (!out.wasClosedByReader()) {
                 err.println(
                         "quorate: the output cannot be written: "
                                 + CommandRunner.message(out.failure().get()));
@@ -97,7 +97,7 @@ public final class Main extends BaseCommand implements Subcommands.Group {
         System.exit(exit);
     }
 
-    static int runTyped(PrintWriter out, PrintWriter err, String... args) {
+    static int runRaw(PrintWriter out, PrintWriter err, String... args) {
         try {
             return run(out, err, RawArguments.of(args));
         } catch (UsageException e) {
@@ -118,17 +118,17 @@ public final class Main extends BaseCommand implements Subcommands.Group {
                 return one.execute(marked);
             }
         }
-        // Only with all commands loaded can the message explain the mistake and suggest a command.
+        // Help, and suggestions after a typing error, need the complete tree of commands.
         CommandLine all = withAll(out, err);
         return all.execute(OptionLikeKeys.marked(all, args));
     }
 
-    /** The command with all that are below it. */
+    /** Builds the complete tree of commands, including each {@link Subcommand} of a plugin. */
     static CommandLine withAll(PrintWriter out, PrintWriter err) {
         CommandLine all = new CommandLine(new Main());
         Subcommands.addAll(all);
-        for (Subcommand further : ServiceLoader.load(Subcommand.class)) {
-            all.addSubcommand(further.command());
+        for (Subcommand plugin : ServiceLoader.load(Subcommand.class)) {
+            all.addSubcommand(plugin.command());
         }
         Map<String, String> codes = new LinkedHashMap<>();
         for (int code = 0; code < ExitCode.MEANINGS.size(); code++) {
@@ -142,7 +142,7 @@ public final class Main extends BaseCommand implements Subcommands.Group {
         return CommandRunner.prepare(all, out, err);
     }
 
-    /** Whether the words are valid, and request more than help. */
+    /** Whether the arguments are valid, and do not ask for help. */
     private static boolean isRequest(CommandLine line, String... words) {
         try {
             return !Subcommands.parse(line, words).isUsageHelpRequested();
@@ -151,7 +151,7 @@ public final class Main extends BaseCommand implements Subcommands.Group {
         }
     }
 
-    /** The version, for {@code --version}. */
+    /** The text that {@code --version} prints. */
     static final class VersionText implements IVersionProvider {
         @Override
         public String[] getVersion() {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The properties of a new cluster, as options. */
+/** The options of {@code init} and {@code up} that describe a new cluster. */
 final class NewClusterOptions {
 
     private static final int NODES = 3;
@@ -51,59 +51,57 @@ final class NewClusterOptions {
             names = "--client-port",
             paramLabel = "PORT",
             description =
-                    "The port for clients of the first node; further nodes on the same host"
-                            + " take the next ports; 0 picks free ports (default: 50051, or if a"
-                            + " port of another cluster is in the way, 50061 and so on).")
+                    "The client port of the first node; other nodes on the same host use the "
+                            + "following ports; 0 picks free ports (default: 50051, or 50061 and so on if"
+                            + " another cluster uses the default ports).")
     private @Nullable Integer clientPort;
 
     @Option(
             names = "--peer-port",
             paramLabel = "PORT",
-            description = "The same for the traffic between nodes (default: 7379).")
+            description = "Like --client-port, for traffic between nodes (default: 7379).")
     private @Nullable Integer peerPort;
 
     @Option(
             names = "--http-port",
             paramLabel = "PORT",
-            description = "The same for pages and metrics (default: 9400).")
+            description = "Like --client-port, for the status page and metrics (default: 9400).")
     private @Nullable Integer httpPort;
 
     @Mixin private FrontEndPorts frontEndPorts = new FrontEndPorts();
 
-    @Option(
-            names = "--tls",
-            description = "Makes certificates by which the nodes authenticate each other.")
+    @Option(names = "--tls", description = "Creates certificates for mutual TLS between the nodes.")
     private boolean tls;
 
     @Option(
             names = "--secure",
             description =
-                    "Serves only known clients, and only over TLS: makes certificates for"
-                            + " nodes, and tokens for the roles admin, write and read.")
+                    "Serves only known clients, and only over TLS: creates certificates for "
+                            + "nodes, and tokens for the roles admin, write and read.")
     private boolean secure;
 
     @Option(
             names = "--spare",
             paramLabel = "K",
             description =
-                    "With --tls or --secure: certificates for K more nodes that may join"
-                            + " later. No more can be made afterwards, since the authority's key is"
-                            + " never written.")
+                    "With --tls or --secure: certificates for K more nodes that may join later."
+                            + " No more can be issued afterwards, since the authority's key is not "
+                            + "stored.")
     private int spares;
 
     @Option(
             names = "--insecure",
-            description = "Lets nodes serve clients beyond their machines, without encryption.")
+            description = "Lets nodes serve clients on other machines, without encryption.")
     private boolean insecure;
 
     /**
-     * Writes the config.
+     * Writes the config of the new cluster, with its certificates and tokens.
      *
-     * @throws UsageException if the options make no sense
+     * @throws UsageException if the options are invalid
      */
-    Config writeTo(ClusterFolder folder, boolean over) throws IOException {
+    Config writeTo(ClusterFolder folder, boolean overwrite) throws IOException {
         try {
-            return newCluster(folder).writeTo(folder, over);
+            return newCluster(folder).writeTo(folder, overwrite);
         } catch (IllegalArgumentException e) {
             throw new UsageException(CommandRunner.message(e));
         }
@@ -111,8 +109,8 @@ final class NewClusterOptions {
 
     private NewCluster newCluster(ClusterFolder folder) {
         int count = nodes == null ? NODES : nodes;
-        boolean isUsual = hosts.isEmpty() && clientPort == null && peerPort == null;
-        NewPorts ports = isUsual && httpPort == null ? NewPorts.free(count) : NewPorts.USUAL;
+        boolean isDefault = hosts.isEmpty() && clientPort == null && peerPort == null;
+        NewPorts ports = isDefault && httpPort == null ? NewPorts.free(count) : NewPorts.DEFAULT;
         return new NewCluster(
                 name == null ? nameOf(folder) : name,
                 hosts.isEmpty() ? List.of("localhost") : hosts,
@@ -142,12 +140,12 @@ final class NewClusterOptions {
      * @throws UsageException if one does not match
      */
     void requireSame(ClusterFolder folder, Config config) {
-        Map<String, @Nullable Object> asked = new TreeMap<>();
-        asked.put("cluster.name", name);
-        asked.put("consensus.engine", engine);
-        asked.put("consensus.transport", transport);
-        asked.put("kv.store", store);
-        asked.forEach(
+        Map<String, @Nullable Object> requested = new TreeMap<>();
+        requested.put("cluster.name", name);
+        requested.put("consensus.engine", engine);
+        requested.put("consensus.transport", transport);
+        requested.put("kv.store", store);
+        requested.forEach(
                 (key, value) ->
                         requireSame(folder, key, value, config.values().getOrDefault(key, "")));
         requireSame(folder, "the number of nodes", nodes, config.members().size());
@@ -167,11 +165,11 @@ final class NewClusterOptions {
     }
 
     private static void requireSame(
-            ClusterFolder folder, String what, @Nullable Object asked, Object found) {
-        if (asked != null && !asked.equals(found)) {
+            ClusterFolder folder, String what, @Nullable Object requested, Object found) {
+        if (requested != null && !requested.equals(found)) {
             throw new UsageException(
                     "%s holds a cluster already, and %s is '%s' there, not '%s'"
-                            .formatted(folder.path(), what, found, asked));
+                            .formatted(folder.path(), what, found, requested));
         }
     }
 }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** A config, and which of its nodes is meant, as options. */
+/** The options that select a config file, override its settings, and select a node in it. */
 final class NodeOptions {
 
     private static final String CONFIG_VARIABLE = "CONFIG_PATH";
@@ -37,7 +37,7 @@ final class NodeOptions {
     @Option(
             names = {"--node", "--node_id"},
             paramLabel = "N",
-            description = "The number of this member, unless the file is for one alone.")
+            description = "The number of this node, unless the config names it.")
     private @Nullable String node;
 
     @Option(
@@ -51,8 +51,8 @@ final class NodeOptions {
             paramLabel = "NAME",
             completionCandidates = ProtocolNames.class,
             description =
-                    "The protocol at --port, and at the addresses in a file of another program:"
-                            + " ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
+                    "The protocol of --port, and of the client addresses in another program's "
+                            + "config: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
     private String protocol = ClientProtocols.MAIN;
 
     @Mixin private SetOption overrides = new SetOption();
@@ -64,19 +64,17 @@ final class NodeOptions {
                 .or(() -> named.isBlank() ? Optional.empty() : Optional.of(Path.of(named)));
     }
 
-    /** Names the file by a parameter instead. */
+    /** Sets the config file from a positional parameter, unless that is null. */
     void file(@Nullable Path given) {
         file = given == null ? file : given;
     }
 
-    /** Whether one node is named. */
-    boolean isOfOne() {
+    /** Whether {@code --node} was given. */
+    boolean isNodeGiven() {
         return node != null;
     }
 
-    /**
-     * The command that starts a node with these options. It gets into logs, so it omits secrets.
-     */
+    /** The {@code serve} command with these options. It appears in logs, so secrets are masked. */
     String serveCommand(NodeId self) {
         List<Object> words = new ArrayList<>(List.of("quorate", "serve"));
         file().ifPresent(path -> words.addAll(List.of("--config", path.toAbsolutePath())));
@@ -93,7 +91,7 @@ final class NodeOptions {
         return words.stream().map(ShellWord::of).collect(Collectors.joining(" "));
     }
 
-    /** The config, with its mistakes. */
+    /** Reads the config. Mistakes in it are part of the result, and are not thrown. */
     Config config(Map<String, String> environment) {
         UsageException.ifInvalid(() -> KvFrontEndProvider.all().named(protocol));
         return new ConfigReader()
@@ -120,7 +118,7 @@ final class NodeOptions {
                                 : Optional.of(config.numbers().node(number)));
     }
 
-    /** The address with another port than in the config; empty if the config has this one. */
+    /** The listen address for {@code --port}; empty if the config already has this port. */
     private Optional<String> listen(Config config, int chosen) {
         Optional<NodeId> self = node(config);
         String own = config.values().getOrDefault(ClientProtocols.listenKey(protocol), "");

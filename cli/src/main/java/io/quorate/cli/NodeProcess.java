@@ -12,13 +12,13 @@ import java.time.Duration;
 import java.util.concurrent.TimeoutException;
 
 /**
- * The process of a node. It ends on request, and when the node has stopped for good. It ends even
- * if a part of the node hangs, as on a broken disk.
+ * Ties a node to the lifetime of this process. The node is closed before the process exits, and the
+ * process exits even if closing hangs, as it can on a broken disk.
  */
 final class NodeProcess {
 
-    /** A node of which no part hangs takes less to hand over and to close. */
-    private static final Duration CLOSE_MAX = Duration.ofSeconds(20);
+    /** Enough time to transfer leadership and to close, unless a part of the node hangs. */
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(20);
 
     private final Node node;
     private final NodeId self;
@@ -27,21 +27,21 @@ final class NodeProcess {
     private final BoundedClose close;
     private final Thread hook;
 
-    /** From now on, a request to end the process closes the node first. */
+    /** Installs a shutdown hook that closes the node. */
     NodeProcess(Node node, PrintWriter err) {
         this.node = node;
         this.self = node.config().self();
 
         this.err = err;
-        this.close = new BoundedClose(node::close, CLOSE_MAX, this::notClosed);
+        this.close = new BoundedClose(node::close, CLOSE_TIMEOUT, this::onCloseFailure);
         this.hook = new Thread(close::await, "shutdown");
         Runtime.getRuntime().addShutdownHook(hook);
     }
 
     /**
-     * Waits until the node has stopped. If its next start may repair the cause, closes it.
+     * Waits until the node has stopped. Closes it if the cause is damage that a restart repairs.
      *
-     * @return whether to start it again in this process
+     * @return whether to start the node again in this process
      */
     boolean closesForRepair() {
         ConsensusError error = awaitStop().error();
@@ -52,7 +52,7 @@ final class NodeProcess {
         close.await();
         try {
             return Runtime.getRuntime().removeShutdownHook(hook);
-        } catch (IllegalStateException processEnds) {
+        } catch (IllegalStateException shuttingDown) {
             return false;
         }
     }
@@ -67,11 +67,11 @@ final class NodeProcess {
         close.await();
     }
 
-    private void notClosed(Throwable failure) {
+    private void onCloseFailure(Throwable failure) {
         if (failure instanceof TimeoutException) {
             err.printf(
                     "node %s has not closed within %s s: its process is killed%n",
-                    self, CLOSE_MAX.toSeconds());
+                    self, CLOSE_TIMEOUT.toSeconds());
             kill();
         } else {
             err.println("node " + self + " could not close: " + CommandRunner.message(failure));
@@ -79,8 +79,8 @@ final class NodeProcess {
     }
 
     /**
-     * Even the halt of a JVM waits for the threads of RocksDB, one of which may hang, and a JVM has
-     * no means to kill itself.
+     * Sends SIGKILL to this process. Even {@link Runtime#halt} waits for RocksDB's threads, one of
+     * which may hang.
      */
     private void kill() {
         String pid = Long.toString(ProcessHandle.current().pid());

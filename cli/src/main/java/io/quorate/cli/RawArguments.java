@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.util.Arrays;
 
 /**
- * The arguments of this process as they were typed. Java decodes them by the encoding of the
- * locale, and puts U+FFFD where it cannot.
+ * Recovers the exact bytes of the command-line arguments. The JVM decodes arguments in the locale's
+ * encoding, and replaces undecodable bytes with U+FFFD.
  */
 final class RawArguments {
 
@@ -20,7 +20,7 @@ final class RawArguments {
     private RawArguments() {}
 
     /**
-     * The arguments; bytes that are no text are in the form of {@link ByteText}.
+     * The arguments, with bytes that are not valid UTF-8 encoded as {@link ByteText}.
      *
      * @param decoded the arguments as Java decoded them
      * @throws UsageException if an argument was not decoded, and the system does not provide its
@@ -41,7 +41,7 @@ final class RawArguments {
 
     private static String[] read(Path commandLine, String unknown, int count) {
         try {
-            // Each argument ends with a zero, which none contains.
+            // Each argument is terminated by a NUL byte.
             String all = new String(Files.readAllBytes(commandLine), StandardCharsets.ISO_8859_1);
             String[] words = all.split("\0", -1);
             int end = words.length - 1;
@@ -52,8 +52,8 @@ final class RawArguments {
             throw new UsageException(
                     "'"
                             + unknown
-                            + "' has letters that the locale does not know; choose one with UTF-8,"
-                            + " such as LC_ALL=en_US.UTF-8, or give keys and values with --hex");
+                            + "' has characters that the locale cannot decode; choose one with UTF-8, "
+                            + "such as LC_ALL=en_US.UTF-8, or give keys and values with --hex");
         }
     }
 }

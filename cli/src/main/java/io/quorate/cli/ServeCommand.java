@@ -39,7 +39,7 @@ import picocli.CommandLine.Option;
 /** {@code quorate serve}. */
 @Command(
         name = "serve",
-        description = "Runs one node until it is told to stop (Ctrl-C).",
+        description = "Runs one node in the foreground, until Ctrl-C or SIGTERM.",
         footer = {
             "  quorate serve --config quorate.toml --node 1",
             "  quorate serve --config quorate.toml --node 2 --rebuild",
@@ -79,7 +79,7 @@ final class ServeCommand extends BaseCommand {
         NodeId self =
                 options.node(given)
                         .orElseThrow(
-                                () -> new UsageException("which member is this? say --node N"));
+                                () -> new UsageException("which member is this? pass --node N"));
         ConfigFiles.printWarnings(given.warnings(), err());
         ConfigFiles.refuse(ConfigFiles.mistakes(given, List.of(self)));
         NodeConfig config = ConfigFiles.nodeConfig(given, self);

@@ -1,14 +1,14 @@
 package io.quorate.cli;
 
 /**
- * A further command of {@code quorate}, from a jar on the class path. Found by {@link
- * java.util.ServiceLoader}, so it is public and has a public constructor without parameters.
+ * A subcommand of {@code quorate} that another jar contributes. {@link java.util.ServiceLoader}
+ * finds it, so it must be public and have a public constructor without parameters.
  */
 public interface Subcommand {
 
     /**
-     * A new object with picocli's {@code @Command}, which has the command's name, and is a {@link
-     * java.util.concurrent.Callable} of its exit code.
+     * Creates the command: an object that is annotated with picocli's {@code @Command}, and is a
+     * {@link java.util.concurrent.Callable} that returns the exit code.
      */
     Object command();
 }

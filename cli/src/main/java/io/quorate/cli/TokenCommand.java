@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
 /** {@code quorate token}. */
 @Command(
         name = "token",
-        description = "Makes tokens that identify users to nodes.",
+        description = "Creates tokens that identify users to nodes.",
         footer = {
             "  quorate token new alice --role write",
             "  quorate token new backup --role admin --days 90 --users users --token-file b.token"
@@ -45,14 +45,14 @@ final class TokenCommand extends BaseCommand {
             name = "new",
             mixinStandardHelpOptions = true,
             description = {
-                "Makes a token, and its line for the file of users of a node (server.users).",
+                "Creates a token, and its line for the users file of a node (server.users).",
                 "The token is shown only once. The line does not reveal it."
             },
             footer = {
                 "  quorate token new alice --role write",
                 "  quorate token new alice --role read --days 90 --users users --token-file a.token"
             })
-    int make(
+    int create(
             @Parameters(paramLabel = "NAME", description = "The name of its user.") String name,
             @Option(
                             names = "--role",
@@ -105,32 +105,29 @@ final class TokenCommand extends BaseCommand {
                 Instant.now().plus(Duration.ofDays(days)).truncatedTo(ChronoUnit.SECONDS));
     }
 
-    /**
-     * Checks the file before a token is written, since without a line in the file no node would
-     * accept the token.
-     */
+    /** Checks the users file first, since a token that is not listed there would be useless. */
     private static void requireFile(Path users) {
         if (Files.isDirectory(users)) {
             throw new UsageException(users + " is a folder, and not a file of users");
         }
         Path folder = users.toAbsolutePath().getParent();
         if (folder == null || !Files.isDirectory(folder)) {
-            throw new UsageException(folder + " is no folder");
+            throw new UsageException(folder + " is not a folder");
         }
     }
 
     /**
-     * In one write, so that a node that reads the file at the same time sees a whole line; in the
-     * encoding of the lines that are there.
+     * Appends a line durably, in the file's existing encoding. It is a single write, so a node that
+     * reads the file concurrently sees a complete line.
      */
     private static void append(Path users, String line) throws IOException {
-        byte[] there = Files.exists(users) ? Files.readAllBytes(users) : new byte[0];
-        // Remarks may have letters of any encoding.
-        String text = new String(there, SavedText.encoding(there));
+        byte[] existing = Files.exists(users) ? Files.readAllBytes(users) : new byte[0];
+        // Decoded leniently, since comments in the file may be in any encoding.
+        String text = new String(existing, SavedText.encoding(existing));
         String begin = text.isEmpty() || text.endsWith("\n") ? "" : "\n";
         Files.write(
                 users,
-                (begin + line + "\n").getBytes(SavedText.encoding(there)),
+                (begin + line + "\n").getBytes(SavedText.encoding(existing)),
                 StandardOpenOption.CREATE,
                 StandardOpenOption.APPEND,
                 StandardOpenOption.SYNC);
@@ -139,14 +136,14 @@ final class TokenCommand extends BaseCommand {
 
     private void print(@Nullable String token, @Nullable String line, boolean json) {
         if (json) {
-            Json told = new Json();
+            Json object = new Json();
             if (token != null) {
-                told.put("token", token);
+                object.put("token", token);
             }
             if (line != null) {
-                told.put("line", line);
+                object.put("line", line);
             }
-            out().println(told);
+            out().println(object);
             return;
         }
         if (token != null) {

@@ -30,11 +30,12 @@ import picocli.CommandLine.Option;
 @Command(
         name = "up",
         description = {
-            "Starts the nodes of a cluster as background processes of this machine, and waits until"
-                    + " all of them serve. A node that cannot take part is named, with exit code 1;"
-                    + " the others serve.",
-            "Makes the folder first, as 'quorate init' does, if it is missing. Nodes that are up"
-                    + " are left alone. It tells why a node that it starts again had ended."
+            "Starts the nodes of a cluster as background processes of this machine, and"
+                    + " waits until all of them serve. If a node fails to start, the others keep "
+                    + "running, and the exit code is 1.",
+            "Creates the folder if it is missing, as 'quorate init' does. Running nodes"
+                    + " are left alone. For each node that it restarts, it reports why the node "
+                    + "had exited."
         },
         footer = {
             "  quorate up --nodes 3",

@@ -45,7 +45,7 @@ final class WalCommand extends JsonCommand {
             names = "--storage",
             paramLabel = "NAME",
             scope = ScopeType.INHERIT,
-            description = "The storage that wrote it (default: ${DEFAULT-VALUE}).")
+            description = "The storage that wrote the log (default: ${DEFAULT-VALUE}).")
     private String storage = "wal";
 
     @Override
@@ -57,7 +57,7 @@ final class WalCommand extends JsonCommand {
             name = "inspect",
             mixinStandardHelpOptions = true,
             description = {
-                "Shows its node, files, positions, epochs and snapshots.",
+                "Shows the node, files, positions, epochs and snapshots of a log.",
                 "Exit code 1 if it is damaged."
             },
             footer = {
@@ -72,19 +72,20 @@ final class WalCommand extends JsonCommand {
                             defaultValue = "0",
                             description = "Also shows the newest N records.")
                     int records) {
-        return look(directory, new LogContents(Math.max(0, records)), true);
+        return readAndReport(directory, new LogContents(Math.max(0, records)), true);
     }
 
     @Command(
             name = "verify",
             mixinStandardHelpOptions = true,
             description = {
-                "Reads and checks all that the node reads when it starts, its store included.",
-                "Exit code 1 if it would not start; the output says why, and where damage is."
+                "Verifies everything that the node reads at startup, including its store.",
+                "Exit code 1 if it would not start; the output gives the reason, and "
+                        + "locates any damage."
             },
             footer = "  quorate wal verify data/node-1 --json")
     int verify(@Parameters(paramLabel = "DIR", description = "A node's folder.") Path directory) {
-        return look(directory, new LogContents(0), false);
+        return readAndReport(directory, new LogContents(0), false);
     }
 
     /**
@@ -92,7 +93,7 @@ final class WalCommand extends JsonCommand {
      *
      * @param inspect true to list the contents; false to check that the node would start
      */
-    private int look(Path directory, LogContents contents, boolean inspect) {
+    private int readAndReport(Path directory, LogContents contents, boolean inspect) {
         StorageProvider provider =
                 UsageException.ifInvalid(() -> Providers.storages().named(storage));
         try {
@@ -123,7 +124,7 @@ final class WalCommand extends JsonCommand {
         }
     }
 
-    /** After a change of engines, only the storage's note tells which engine wrote which log. */
+    /** Reads the log, in two passes if the engine was changed and each generation has its own. */
     private static StorageReport read(StorageProvider provider, Path log, LogContents contents) {
         StorageReport report = provider.inspect(log, contents);
         SortedMap<Integer, String> engines = NodeTrial.engines(provider, log, report);
@@ -143,7 +144,7 @@ final class WalCommand extends JsonCommand {
                         .toList());
     }
 
-    /** Why the node would not start, though its log can be read; empty if it would. */
+    /** Why the node would refuse to start although its log is readable; empty if it would start. */
     private static Optional<String> refusal(
             Path directory, StorageProvider provider, Path log, StorageReport report) {
         try {
@@ -158,7 +159,7 @@ final class WalCommand extends JsonCommand {
         }
     }
 
-    /** A node's folder has its storage in a subfolder. */
+    /** The folder of the log: the subfolder for consensus, if this is a node's data directory. */
     private static Path storageIn(Path directory) {
         Path within = directory.resolve(NodeConfig.CONSENSUS_FOLDER);
         return Files.isDirectory(within) ? within : directory;

@@ -43,7 +43,7 @@ class DnsCacheTest {
         Path hosts = Files.createFile(directory.resolve("hosts"));
         List<String> command = SameJava.command(MovingHost.class, "-Djdk.net.hosts.file=" + hosts);
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        String said = new String(process.getInputStream().readAllBytes(), UTF_8);
-        assertThat(said).endsWith("none 127.0.0.2 127.0.0.3 ");
+        String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+        assertThat(output).endsWith("none 127.0.0.2 127.0.0.3 ");
     }
 }

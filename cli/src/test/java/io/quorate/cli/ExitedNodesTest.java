@@ -96,7 +96,7 @@ class ExitedNodesTest {
     }
 
     @Test
-    void aNodeThatRefusesToTellRuns() throws Exception {
+    void aNodeThatRejectsTheStatusCallIsRunning() throws Exception {
         ExitedNodes nodes =
                 nodes(Duration.ofDays(1), node -> refuse(KvErrorCode.PERMISSION_DENIED));
         assertThat(nodes.running(ONE)).contains(process);

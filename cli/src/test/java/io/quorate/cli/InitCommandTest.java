@@ -31,7 +31,7 @@ class InitCommandTest {
     }
 
     @Test
-    void furtherProtocolsAreServedOnRequest() throws IOException {
+    void additionalProtocolsAreServedOnRequest() throws IOException {
         Path folder = directory.resolve("both");
         Cli init =
                 Cli.run("init", folder.toString(), "--thrift-port", "9090", "--resp-port", "6379");

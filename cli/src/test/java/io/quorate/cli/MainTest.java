@@ -58,7 +58,8 @@ class MainTest {
     @Test
     void aWordThatHasNoPlaceIsNamed() {
         assertThat(Cli.run("kv", "gte", "a").err()).contains("there is no command 'gte'");
-        assertThat(Cli.run("kv", "put", "a", "b", "c").err()).contains("'c' is a word too many");
+        assertThat(Cli.run("kv", "put", "a", "b", "c").err())
+                .contains("'c' is an argument too many");
     }
 
     @Test
@@ -213,7 +214,7 @@ class MainTest {
                 "bench transport --size 1",
                 "bench transport --rounds 0",
             })
-    void wrongUsageEndsWith2AndSaysWhy(String line) {
+    void wrongUsageExitsWith2AndGivesTheReason(String line) {
         Cli result = Cli.run(line.isEmpty() ? new String[0] : line.split(" "));
         assertThat(result.exit()).as(result.err()).isEqualTo(2);
         assertThat(result.err()).isNotBlank().doesNotContain("Exception");

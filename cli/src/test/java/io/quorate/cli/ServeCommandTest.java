@@ -50,7 +50,7 @@ class ServeCommandTest {
     }
 
     @Test
-    void nodeServesUntilItIsToldToStopAndKeepsItsData() throws Exception {
+    void nodeServesUntilItIsTerminatedAndKeepsItsData() throws Exception {
         for (int run = 1; run <= 2; run++) {
             Process server = serve("--set=log.level=info");
             String address = address(server);
@@ -92,7 +92,7 @@ class ServeCommandTest {
     }
 
     @Test
-    void demoThatStaysUpLeavesNoFilesWhenItIsToldToStop() throws Exception {
+    void demoThatStaysUpLeavesNoFilesWhenItIsTerminated() throws Exception {
         Path temporary = Files.createDirectory(directory.resolve("tmp"));
         Process demo =
                 start(
@@ -162,7 +162,7 @@ class ServeCommandTest {
                             + "\"\nclient_address = \"localhost:0\"\n");
             Config config = new ConfigReader().read(file, Map.of(), List.of());
             NodeConfig node = NodeConfigs.of(config, NodeId.of(1));
-            assertThatThrownBy(() -> ListenAddresses.await(node, Duration.ZERO, said -> {}))
+            assertThatThrownBy(() -> ListenAddresses.await(node, Duration.ZERO, output -> {}))
                     .isInstanceOf(IllegalStateException.class)
                     .hasMessageContaining("node 1 cannot listen at " + address)
                     .hasMessageContaining("free the port");

@@ -81,13 +81,13 @@ class TimeoutTest {
     }
 
     @Test
-    void furtherMembersHaveWhatTheGivenNodeHasLeft() {
+    void discoveredMembersGetTheRemainingTimeout() {
         Cli status = slowly(600, "status --json --endpoints " + leader());
         assertThat(status.out()).contains("no answer within 1 s");
     }
 
     @Test
-    void aNodeThatHangsLeavesTimeForFurtherMembers() throws IOException {
+    void aNodeThatHangsLeavesTimeForDiscoveredMembers() throws IOException {
         try (ServerSocket hanging = new ServerSocket(0, 9, InetAddress.getLoopbackAddress())) {
             String endpoints = leader() + ",127.0.0.1:" + hanging.getLocalPort();
             OtherNetwork.use(new SlowNetwork(550));

@@ -87,16 +87,16 @@ class UpCommandTest {
     @Test
     void aNodeThatRunsAlreadyIsNotStartedAgain() throws IOException {
         init(3);
-        Path said = directory.resolve("said.txt");
+        Path output = directory.resolve("said.txt");
         List<String> command = SameJava.command(Main.class);
         command.addAll(List.of("serve", "--config", folder + "/quorate.toml", "--node", "1"));
         Process server =
                 new ProcessBuilder(command)
                         .redirectErrorStream(true)
-                        .redirectOutput(said.toFile())
+                        .redirectOutput(output.toFile())
                         .start();
         try {
-            TestNodes.await(() -> read(said).contains("serves clients at"));
+            TestNodes.await(() -> read(output).contains("serves clients at"));
             Cli up = Cli.run("up", "--dir", folder, "--json");
             assertThat(up.exit()).as(up.err()).isEqualTo(1);
             assertThat(up.err()).contains("node 1 runs already, not started by 'quorate up'");
@@ -136,7 +136,7 @@ class UpCommandTest {
     }
 
     @Test
-    void aWarningIsToldOnce() throws IOException {
+    void aWarningIsPrintedOnce() throws IOException {
         init(1);
         String[] refused = {"up", "--dir", folder, "--nodes", "2"};
         assertThat(Cli.run(refused).err()).contains("warning: one voter");

@@ -98,7 +98,7 @@ class WalCommandTest {
     }
 
     @Test
-    void damagedNotesAreFoundToo() throws IOException {
+    void damagedMetadataIsFoundToo() throws IOException {
         write("paxos", false);
         Path note = file("note-.*");
         byte[] bytes = Files.readAllBytes(note);

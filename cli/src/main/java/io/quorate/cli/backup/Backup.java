@@ -18,7 +18,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.function.LongConsumer;
 
-/** A backup in a file. */
+/** A backup file whose header, checksum and state have been verified. */
 public final class Backup {
 
     private static final int CHUNK_BYTES = 1 << 16;
@@ -38,7 +38,7 @@ public final class Backup {
     }
 
     /**
-     * Reads and checks all of a file.
+     * Reads and verifies the entire file.
      *
      * @param progress receives the number of bytes read so far
      * @throws IOException that names the file, if it is not a complete, undamaged backup
@@ -112,7 +112,7 @@ public final class Backup {
         return copied;
     }
 
-    /** A complete file may still be invalid: another version may write states differently. */
+    /** Parses the state: despite a valid checksum, another version may have used another format. */
     private void checkState() throws IOException {
         try (InputStream in = state()) {
             KvSnapshotFormat.read(
@@ -134,7 +134,7 @@ public final class Backup {
         }
     }
 
-    /** The state, to its end. */
+    /** Opens a stream of the state, which ends before the checksum. */
     InputStream state() throws IOException {
         InputStream in = new BufferedInputStream(Files.newInputStream(file), CHUNK_BYTES);
         try {

@@ -12,8 +12,8 @@ import io.quorate.admin.v1.BackupHeader;
  *   int      version
  *   int      length of the header
  *            header: a quorate.admin.v1.BackupHeader
- *            state, as many bytes as the header says
- *  32 bytes  SHA-256 of all of this
+ *            state, of the size given in the header
+ *  32 bytes  SHA-256 of all preceding bytes
  * </pre>
  */
 final class BackupFormat {
@@ -27,7 +27,7 @@ final class BackupFormat {
 
     private BackupFormat() {}
 
-    /** The size of a whole backup, in bytes. */
+    /** The size of the entire backup file, in bytes. */
     static long size(int headerBytes, BackupHeader header) {
         return PROLOGUE_BYTES + headerBytes + header.getSize() + HASH_BYTES;
     }

@@ -1,4 +1,4 @@
-/** Backups: whole states in files, from which new clusters are made. */
+/** Writes and verifies backup files, and restores a new cluster from them. */
 @NullMarked
 package io.quorate.cli.backup;
 

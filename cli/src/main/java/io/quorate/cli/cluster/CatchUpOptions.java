@@ -12,10 +12,10 @@ import java.time.Duration;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** How long to wait for a member to catch up with the leader, as options. */
+/** The options {@code --wait} and {@code --no-wait}, and the wait for a learner to catch up. */
 final class CatchUpOptions {
 
-    /** A smaller lag is made up by the engine while it changes the members. */
+    /** The engine itself waits for a smaller lag, during the membership change. */
     private static final long LAG_MAX = 1_000;
 
     private static final long PAUSE_MILLIS = 250;
@@ -24,15 +24,15 @@ final class CatchUpOptions {
     @Option(
             names = "--no-wait",
             description =
-                    "Does not wait until it has caught up; the engine itself waits only briefly.")
+                    "Does not wait for the node to catch up; the engine itself waits only briefly.")
     private boolean noWait;
 
     @Option(
             names = "--wait",
             paramLabel = "SECONDS",
             description =
-                    "How long to wait until it has caught up (default: ${DEFAULT-VALUE} s). If it"
-                            + " has not, nothing is changed.")
+                    "How long to wait for the node to catch up (default: ${DEFAULT-VALUE} s). "
+                            + "If it has not, nothing is changed.")
     private double seconds = 600;
 
     /**
@@ -48,35 +48,37 @@ final class CatchUpOptions {
         }
         Deadline deadline = Deadline.after(timeout);
         ClusterMembers members = admin.members();
-        if (isThere(members, node)) {
+        if (hasCaughtUp(members, node)) {
             return;
         }
         ProgressLine progress = new ProgressLine(command.err(), "positions");
         do {
-            progress.update(matched(members, node), members.decided(), note(members, node));
+            progress.update(
+                    matched(members, node), members.decided(), contactProblem(members, node));
             if (!deadline.pause(PAUSE_MILLIS)) {
                 throw new IllegalStateException(
                         "node %s has not caught up in %s s%s; nothing was changed"
-                                .formatted(node, timeout.toSeconds(), note(members, node)));
+                                .formatted(
+                                        node, timeout.toSeconds(), contactProblem(members, node)));
             }
             // The wait has its own limit, so each poll gets the full timeout.
             command.endpoints().restartTimeout();
             members = admin.members();
-        } while (!isThere(members, node));
+        } while (!hasCaughtUp(members, node));
         progress.end(matched(members, node), members.decided());
     }
 
-    private static boolean isThere(ClusterMembers members, NodeId node) {
+    private static boolean hasCaughtUp(ClusterMembers members, NodeId node) {
         Member member =
                 members.membership()
                         .member(node)
                         .orElseThrow(() -> new UsageException("node " + node + " is not a member"));
         Optional<Long> lag = members.lag(node);
         return member.isVoter()
-                || (isInTouch(members, node) && lag.isPresent() && lag.get() <= LAG_MAX);
+                || (isInContact(members, node) && lag.isPresent() && lag.get() <= LAG_MAX);
     }
 
-    private static boolean isInTouch(ClusterMembers members, NodeId node) {
+    private static boolean isInContact(ClusterMembers members, NodeId node) {
         ClusterMembers.Progress known = members.progress().get(node);
         return known != null
                 && known.sinceContactMillis() >= 0
@@ -87,13 +89,13 @@ final class CatchUpOptions {
         return members.lag(node).map(lag -> members.decided() - lag).orElse(0L);
     }
 
-    private static String note(ClusterMembers members, NodeId node) {
+    private static String contactProblem(ClusterMembers members, NodeId node) {
         ClusterMembers.Progress known = members.progress().get(node);
         if (known == null || known.sinceContactMillis() < 0) {
-            return "; the leader has not heard of it yet: does it run?";
+            return "; the leader has had no contact with it yet: is it running?";
         }
         return known.sinceContactMillis() > SILENT_MILLIS
-                ? "; it was last heard of " + known.sinceContactMillis() / 1_000 + " s ago"
+                ? "; the last contact was " + known.sinceContactMillis() / 1_000 + " s ago"
                 : "";
     }
 }

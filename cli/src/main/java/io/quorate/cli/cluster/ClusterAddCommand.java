@@ -18,9 +18,9 @@ import picocli.CommandLine.Option;
         description = {
             "Adds a node as a learner: it receives every committed command, but does not vote.",
             "Its number must never have been used in this cluster.",
-            "Start the node itself with a config that lists it with role = \"learner\" beside"
-                    + " the present members. For a cluster of 'quorate up', this command prints"
-                    + " what to add to its config.",
+            "Start the node itself with a config that lists it with role = \"learner\" "
+                    + "beside the current members. For a cluster of 'quorate up', this command "
+                    + "prints what to add to its config.",
             "Once the cluster uses programs or deadlines, the node must run before it is added."
         },
         footer = {
@@ -34,13 +34,13 @@ final class ClusterAddCommand extends MemberChangeCommand {
             names = "--address",
             paramLabel = "HOST:PORT",
             required = true,
-            description = "Where its transport listens.")
+            description = "Its address for traffic between nodes.")
     private String address = "";
 
     @Option(
             names = "--client-address",
             paramLabel = "HOST:PORT",
-            description = "Where it serves clients.")
+            description = "Its address for clients.")
     private String clientAddress = "";
 
     @Option(

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "backup",
         description = {
-            "Saves the whole state of a running cluster, as of one moment, in a file.",
+            "Saves a consistent copy of a running cluster's state in a file.",
             "The node at the first endpoint sends it, or the next one that can. It includes every"
                     + " write that was acknowledged before."
         },
@@ -47,7 +47,7 @@ final class ClusterBackupCommand extends ClusterCommand {
         endpoints.requireSameCluster();
         int left = endpoints.target().endpoints().size();
         for (String endpoint : endpoints.target().endpoints()) {
-            // A node that hangs is waited for, and then asked whether it lives.
+            // Two timeouts per node: one for the backup to start, one for a liveness check.
             try (KvAdmin admin = KvAdmin.create(endpoints.configForPart(2 * left--))) {
                 BackupHeader header = save(admin, endpoint);
                 report(
@@ -56,7 +56,7 @@ final class ClusterBackupCommand extends ClusterCommand {
                                 .formatted(header.getCluster(), header.getPosition(), file));
                 return ExitCode.DONE;
             } catch (KvClientException e) {
-                // The answer of a node says more than the silence of another.
+                // Prefer an error from a node to the mere lack of an answer from another.
                 refusal = e.isUnanswered() ? refusal : e;
             }
         }

@@ -10,8 +10,7 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "demote",
         description =
-                "Makes a voter a learner: it stays a member and gets every decision, but"
-                        + " has no vote.",
+                "Turns a voter into a learner, which receives every command but does not vote.",
         footer = {"  quorate cluster demote 4"})
 final class ClusterDemoteCommand extends MemberChangeCommand {
 

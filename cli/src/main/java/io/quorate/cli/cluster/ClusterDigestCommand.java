@@ -17,27 +17,29 @@ import picocli.CommandLine.Command;
 @Command(
         name = "digest",
         description = {
-            "Compares digests of the nodes' whole states.",
-            "Only states of the same position can be compared: while clients write, nodes are"
-                    + " asked again until two of them are at the same one. Exit code 1 if states"
-                    + " differ, or could not be compared."
+            "Compares digests of the nodes' complete states.",
+            "Only states at the same position can be compared, so while clients write, "
+                    + "it retries a few times. Exit code 1 if states differ, or could not be "
+                    + "compared."
         },
         footer = {"  quorate cluster digest", "  quorate cluster digest --timeout 60 --json"})
 final class ClusterDigestCommand extends ClusterCommand {
 
-    private static final int TRIES = 5;
+    private static final int ATTEMPTS_MAX = 5;
 
-    /** With all digits of a digest, a row is wider than 80 columns. */
+    /** The full digest would make a row wider than 80 columns. */
     private static final int TERMINAL_DIGITS = 32;
 
     @Override
     public Integer call() {
         NodeReplies nodes = NodeReplies.ask(endpoints().config(), true);
-        for (int tries = 1;
-                tries < TRIES && verdict(nodes) == Verdict.OPEN && endpoints().isTimeLeft();
-                tries++) {
+        for (int attempts = 1;
+                attempts < ATTEMPTS_MAX
+                        && verdict(nodes) == Verdict.OPEN
+                        && endpoints().isTimeLeft();
+                attempts++) {
             NodeReplies later = NodeReplies.ask(endpoints().config(), true);
-            // The rest of the time may have been too short for a digest.
+            // Keep the earlier replies if the remaining time was too short for some nodes.
             nodes = later.replies().size() < nodes.replies().size() ? nodes : later;
         }
         Verdict verdict = verdict(nodes);

@@ -17,9 +17,7 @@ import picocli.CommandLine.Command;
 /** {@code quorate cluster explain}. */
 @Command(
         name = "explain",
-        description =
-                "Shows a sentence from each node: why it does not lead, decide or apply, or"
-                        + " that all is well.",
+        description = "Shows each node's explanation of why it does not lead, commit or apply.",
         footer = {"  quorate cluster explain", "  quorate cluster explain --json"})
 final class ClusterExplainCommand extends ClusterCommand {
 
@@ -43,16 +41,16 @@ final class ClusterExplainCommand extends ClusterCommand {
                 .put("explanation", reply.getExplanation());
     }
 
-    /** A line for each node, by their numbers; then the silent endpoints that no member has. */
+    /** One line for each node in order, then one for each unreachable endpoint of no member. */
     static List<String> lines(NodeReplies nodes) {
         TreeMap<Integer, List<String>> byNode = new TreeMap<>();
-        List<String> strangers = new ArrayList<>();
+        List<String> nonMembers = new ArrayList<>();
         for (Map.Entry<String, String> failure : nodes.failures().entrySet()) {
             String endpoint = failure.getKey();
             String why = failure.getValue();
             int node = nodes.nodeAt(endpoint);
             if (node == 0) {
-                strangers.add(why.contains(endpoint) ? why : endpoint + ": " + why);
+                nonMembers.add(why.contains(endpoint) ? why : endpoint + ": " + why);
             } else {
                 byNode.computeIfAbsent(node, id -> new ArrayList<>())
                         .add("node " + node + ": " + why);
@@ -65,19 +63,19 @@ final class ClusterExplainCommand extends ClusterCommand {
         }
         List<String> lines = new ArrayList<>();
         byNode.values().forEach(lines::addAll);
-        lines.addAll(strangers);
+        lines.addAll(nonMembers);
         return lines;
     }
 
-    /** Leaves out that a node cannot reach silent ones, which have their own lines. */
+    /** A node's explanation, without its link problems to nodes that have their own error line. */
     private static String sentence(StatusReply reply, Set<Integer> silent) {
         String node = "node " + reply.getNode();
         String explanation = reply.getExplanation();
         for (LinkStatus link : reply.getLinksList()) {
             if (silent.contains(link.getNode())) {
-                String told =
+                String problem =
                         "; no connection to node " + link.getNode() + ": " + link.getProblem();
-                explanation = explanation.replace(told, "");
+                explanation = explanation.replace(problem, "");
             }
         }
         return explanation.startsWith(node) ? explanation : node + ": " + explanation;

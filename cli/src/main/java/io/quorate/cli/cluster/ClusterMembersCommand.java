@@ -20,7 +20,8 @@ final class ClusterMembersCommand extends ClusterCommand {
 
     @Option(
             names = "--local",
-            description = "As the node at the first endpoint sees them, even without a leader.")
+            description =
+                    "Shows the view of the node at the first endpoint, even without a leader.")
     private boolean local;
 
     @Override

@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "move",
         description = {
-            "Tells all nodes that a member is at another address. It keeps its number and data.",
+            "Changes the addresses of a member. It keeps its number and data.",
             "Change the configs too: nodes that start read them."
         },
         footer = {
@@ -26,13 +26,13 @@ final class ClusterMoveCommand extends MemberChangeCommand {
     @Option(
             names = "--address",
             paramLabel = "HOST:PORT",
-            description = "Where its transport listens (default: where it did).")
+            description = "Its new address for traffic between nodes (default: unchanged).")
     private @Nullable String address;
 
     @Option(
             names = "--client-address",
             paramLabel = "HOST:PORT",
-            description = "Where it serves clients (default: where it did).")
+            description = "Its new address for clients (default: unchanged).")
     private @Nullable String clientAddress;
 
     @Override

@@ -9,7 +9,7 @@ import picocli.CommandLine.Mixin;
 /** {@code quorate cluster promote}. */
 @Command(
         name = "promote",
-        description = "Makes a learner a voter when it has caught up.",
+        description = "Turns a learner into a voter, once it has caught up.",
         footer = {
             "  quorate cluster promote 4",
             "  quorate cluster promote 4 --no-wait",

@@ -27,7 +27,7 @@ final class ClusterRemoveCommand extends MemberChangeCommand {
         return new Result(
                 wasMember
                         ? "was removed; next: stop its process"
-                        : "is no member; nothing was changed",
+                        : "is not a member; nothing was changed",
                 admin.remove(node, ifVersion, force.isSet()));
     }
 }

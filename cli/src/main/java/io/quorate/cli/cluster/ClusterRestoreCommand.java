@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "restore",
         description = {
-            "Makes the data directories of a new cluster that begins with a saved state.",
+            "Creates the data directories of a new cluster from a backup.",
             "No node of the new cluster may run meanwhile. If they are on several machines, do it"
                     + " for EVERY node, from the same file, before any of them is started: nodes"
                     + " without it could begin with an empty state. Engine, transport and store may differ from those of the saved"
@@ -67,19 +67,19 @@ final class ClusterRestoreCommand extends ClusterCommand {
         long all = Files.size(file);
         Backup backup = Backup.open(file, done -> checking.update(done, all, ""));
         checking.end(all, all);
-        // A mistake is found before the first node is made.
+        // Validate all nodes before the first one is written.
         List<Restoration> restorations =
                 UsageException.ifInvalid(
                         () -> nodes.stream().map(each -> new Restoration(each, backup)).toList());
         ProgressLine writing = new ProgressLine(err(), "bytes written");
         long size = backup.header().getSize();
-        long whole = size * restorations.size();
+        long total = size * restorations.size();
         if (node == null) {
-            Restoration.runAll(restorations, done -> writing.update(done, whole, ""));
+            Restoration.runAll(restorations, done -> writing.update(done, total, ""));
         } else {
-            restorations.get(0).run(done -> writing.update(done, whole, ""));
+            restorations.get(0).run(done -> writing.update(done, total, ""));
         }
-        writing.end(whole, whole);
+        writing.end(total, total);
         print(backup.header(), nodes, nodes.size() == given.members().size());
         return ExitCode.DONE;
     }

@@ -45,7 +45,7 @@ final class ClusterStatusCommand extends ClusterCommand {
         return health.isPresent() ? ExitCode.DONE : ExitCode.FAILED;
     }
 
-    /** Empty if the node has lost leadership in the meantime. */
+    /** Requests the cluster's health from the leader; empty if it has lost leadership since. */
     private Optional<ClusterHealthReply> health(String endpoint) {
         try (KvClient client = Endpoints.create(endpoints().config().onlyAt(endpoint))) {
             return Optional.of(client.clusterHealth().join());

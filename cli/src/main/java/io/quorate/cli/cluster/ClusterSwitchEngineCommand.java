@@ -30,7 +30,8 @@ import picocli.CommandLine.Parameters;
         name = "switch-engine",
         description = {
             "Changes the consensus engine of the running cluster, without a restart.",
-            "Writes pause for a moment, and clients repeat them. If a member cannot run the engine, nothing changes."
+            "Writes pause for a moment, and clients retry them. If a member cannot run "
+                    + "the engine, nothing changes."
         },
         footer = {
             "  quorate cluster switch-engine paxos --dir my-cluster",
@@ -57,7 +58,8 @@ final class ClusterSwitchEngineCommand extends ClusterCommand {
             paramLabel = "NODE",
             split = ",",
             description =
-                    "A member that is down, and is not asked. It catches up when it is started again; if it runs an older build, upgrade it before that.")
+                    "A member that is down, and so is left out of the check. It catches up when"
+                            + " it is started again; if it runs an older build, upgrade it before that.")
     private List<String> without = new ArrayList<>();
 
     @Option(
@@ -70,20 +72,20 @@ final class ClusterSwitchEngineCommand extends ClusterCommand {
     @Override
     public Integer call() throws InterruptedException {
         Duration timeout = OptionValues.seconds("--wait", seconds);
-        Set<NodeId> gone = without.stream().map(OptionValues::node).collect(Collectors.toSet());
+        Set<NodeId> excluded = without.stream().map(OptionValues::node).collect(Collectors.toSet());
         if (engine.isBlank()) {
             throw new UsageException("the engine's name is empty; name one, such as paxos");
         }
         KvClientConfig config = endpoints().config();
         try (KvAdmin admin = endpoints().connectAdmin()) {
             ClusterEngine before = admin.engine();
-            ClusterEngine after = admin.changeEngine(engine, engineSettings(), gone);
+            ClusterEngine after = admin.changeEngine(engine, engineSettings(), excluded);
             print(before, after, awaitNodes(config, after, timeout));
         }
         return ExitCode.DONE;
     }
 
-    /** A key may be written in full, as in a config. */
+    /** The settings of {@code --set}, without the optional prefix {@code consensus.ENGINE.}. */
     private Map<String, String> engineSettings() {
         String prefix = "consensus." + engine + ".";
         Map<String, String> own = new TreeMap<>();
@@ -95,14 +97,14 @@ final class ClusterSwitchEngineCommand extends ClusterCommand {
         return own;
     }
 
-    /** Shows each step of each node once, until all that answer have completed the change. */
+    /** Prints each node's progress, until all nodes that answer have completed the change. */
     private NodeReplies awaitNodes(KvClientConfig config, ClusterEngine after, Duration timeout)
             throws InterruptedException {
-        KvClientConfig brief = Endpoints.withTimeout(config, STATUS_TIMEOUT);
+        KvClientConfig statusConfig = Endpoints.withTimeout(config, STATUS_TIMEOUT);
         Deadline deadline = Deadline.after(timeout);
         Set<String> shown = new HashSet<>();
         while (true) {
-            NodeReplies nodes = NodeReplies.ask(brief, false);
+            NodeReplies nodes = NodeReplies.ask(statusConfig, false);
             List<String> steps =
                     nodes.replies().values().stream()
                             .flatMap(node -> EngineText.progress(node, after.generation()).stream())
@@ -114,7 +116,7 @@ final class ClusterSwitchEngineCommand extends ClusterCommand {
         }
     }
 
-    /** The members that have not reported the end of the change. */
+    /** The members that have not reported that they have completed the change. */
     private static List<Integer> pending(Collection<StatusReply> nodes, int generation) {
         Set<Integer> pending = new TreeSet<>();
         nodes.forEach(
@@ -151,6 +153,6 @@ final class ClusterSwitchEngineCommand extends ClusterCommand {
                             "node %s has not confirmed it yet; it follows by itself when it runs%n",
                             node);
         }
-        EngineText.configNote(nodes.replies().values(), after.name()).ifPresent(out()::println);
+        EngineText.configAdvice(nodes.replies().values(), after.name()).ifPresent(out()::println);
     }
 }

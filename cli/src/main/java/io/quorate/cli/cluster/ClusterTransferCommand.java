@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "transfer-leader",
         description =
-                "Hands leadership to another voter: the most up-to-date one, if none is named.",
+                "Transfers leadership to another voter: the most up-to-date one, if none is named.",
         footer = {
             "  quorate cluster transfer-leader",
             "  quorate cluster transfer-leader 2 --json"
@@ -39,7 +39,7 @@ final class ClusterTransferCommand extends ClusterCommand {
         return ExitCode.DONE;
     }
 
-    /** The new leader, which the old one may not know yet; empty if no node knows it. */
+    /** Polls for the new leader, which the old one may not know yet; empty if none is found. */
     private Optional<NodeId> leader(KvAdmin admin) {
         try {
             ClusterMembers members = admin.members();

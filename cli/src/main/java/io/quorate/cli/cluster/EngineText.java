@@ -8,7 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** The engine of a cluster for people, with the progress of a change. */
+/** Describes a cluster's engine, and the progress of an engine change, as text. */
 final class EngineText {
 
     private EngineText() {}
@@ -18,7 +18,7 @@ final class EngineText {
         return Collections.max(nodes, Comparator.comparingInt(StatusReply::getGeneration));
     }
 
-    /** No lines for a standalone node. */
+    /** The lines about the engine in the output of {@code status}; none for a standalone node. */
     static List<String> lines(Collection<StatusReply> nodes) {
         StatusReply newest = newest(nodes);
         if (newest.getEngine().isEmpty()) {
@@ -27,11 +27,11 @@ final class EngineText {
         List<String> lines = new ArrayList<>();
         lines.add("engine " + newest.getEngine() + ", generation " + newest.getGeneration());
         nodes.forEach(node -> progress(node, newest.getGeneration()).ifPresent(lines::add));
-        configNote(nodes, newest.getEngine()).ifPresent(lines::add);
+        configAdvice(nodes, newest.getEngine()).ifPresent(lines::add);
         return lines;
     }
 
-    /** What a node still does to reach a generation; empty if it is there. */
+    /** The step that a node is taking towards a generation; empty if it has reached it. */
     static Optional<String> progress(StatusReply node, int generation) {
         String activity =
                 switch (node.getEngineChange()) {
@@ -52,8 +52,10 @@ final class EngineText {
                 : Optional.of("node " + node.getNode() + " " + activity);
     }
 
-    /** Says how to make the configs agree with the data, if they do not. */
-    static Optional<String> configNote(Collection<StatusReply> nodes, String engine) {
+    /**
+     * Advice to update the config, if a node's config names another engine than the one running.
+     */
+    static Optional<String> configAdvice(Collection<StatusReply> nodes, String engine) {
         for (StatusReply node : nodes) {
             String name = node.getConfiguredEngine();
             if (!name.isEmpty() && !name.equals(engine)) {

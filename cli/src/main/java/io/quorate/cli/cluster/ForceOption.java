@@ -2,7 +2,7 @@ package io.quorate.cli.cluster;
 
 import picocli.CommandLine.Option;
 
-/** Whether a vote is taken away at any price, as an option. */
+/** The option {@code --force}: removes or demotes a voter even if no quorum remains. */
 final class ForceOption {
 
     @Option(

@@ -11,7 +11,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 
-/** The links between nodes, each from both its ends. */
+/** Prints the table of {@code status --links}: a row for each direction between two nodes. */
 final class LinkTable {
 
     private LinkTable() {}

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The members of a cluster, as commands print them. */
+/** Formats the membership of a cluster as a table or as JSON. */
 final class MembersText {
 
     private MembersText() {}
@@ -40,7 +40,7 @@ final class MembersText {
         return members.leader().filter(member.id()::equals).isPresent();
     }
 
-    /** A leader does not know what a member has that it has not heard. */
+    /** The lag of a member. It is unknown until the leader has had contact with the member. */
     private static String lag(ClusterMembers members, Member member) {
         ClusterMembers.Progress progress = members.progress().get(member.id());
         return progress == null || progress.sinceContactMillis() < 0

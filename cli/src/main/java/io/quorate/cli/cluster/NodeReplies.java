@@ -20,15 +20,15 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * The status replies of a cluster's nodes: of the endpoints given, and of the members they list.
+ * The status replies from the given endpoints, and from the other members that they list.
  *
- * @param replies by the endpoint that was asked
- * @param failures why an endpoint did not answer
+ * @param replies the replies, by endpoint
+ * @param failures the reason for each endpoint that did not reply
  */
 public record NodeReplies(TreeMap<String, StatusReply> replies, TreeMap<String, String> failures) {
 
     /**
-     * Asks all nodes.
+     * Requests the status of all nodes.
      *
      * @param digest whether each must read its whole state for a digest
      */
@@ -39,8 +39,8 @@ public record NodeReplies(TreeMap<String, StatusReply> replies, TreeMap<String, 
     }
 
     /**
-     * The addresses of members that have not answered. One that has may be known to the others
-     * under a name that means nothing here.
+     * The client addresses of members that have not replied. Members are matched by node ID, since
+     * the address that other nodes use for one may not be reachable from this machine.
      */
     Set<String> missingMembers() {
         Set<String> addresses = new TreeSet<>();
@@ -57,8 +57,8 @@ public record NodeReplies(TreeMap<String, StatusReply> replies, TreeMap<String, 
     }
 
     /**
-     * The replies of each cluster by their endpoints, since endpoints of several may have been
-     * given. A standalone node counts as a separate cluster, regardless of its name.
+     * Groups the replies by cluster, since the endpoints may belong to several. A standalone node
+     * counts as a separate cluster, regardless of its name.
      */
     Map<String, Map<String, StatusReply>> clusters() {
         Map<String, Map<String, StatusReply>> clusters = new TreeMap<>();
@@ -101,7 +101,7 @@ public record NodeReplies(TreeMap<String, StatusReply> replies, TreeMap<String, 
         return ClusterVerdict.of(replies.values(), Instant.now());
     }
 
-    /** Whether any node answers and takes part. */
+    /** Whether any node has replied that it has not stopped. */
     public boolean isAnyUp() {
         return !replies.values().stream().allMatch(reply -> NodeHealth.of(reply).isStopped());
     }
@@ -114,8 +114,8 @@ public record NodeReplies(TreeMap<String, StatusReply> replies, TreeMap<String, 
     }
 
     /**
-     * Asks those again that have answered: while another node hung, they may have noticed its loss,
-     * or elected a leader. A node that fails now keeps its reply.
+     * Refreshes the replies: while the command waited for a hanging node, the others may have
+     * detected its loss or elected a leader. If a refresh fails, the old reply stays.
      */
     void renew(Function<String, CompletableFuture<StatusReply>> ask) {
         Map<String, CompletableFuture<StatusReply>> again = new TreeMap<>();
@@ -126,7 +126,7 @@ public record NodeReplies(TreeMap<String, StatusReply> replies, TreeMap<String, 
                 (endpoint, reply) -> replies.put(endpoint, StoppedNodes.withoutRole(reply.join())));
     }
 
-    /** A node may have answered at two spellings of its address. */
+    /** Whether two replies come from one node, which may be reachable at several addresses. */
     private static boolean isSameNode(StatusReply one, StatusReply other) {
         return one.getMembersCount() > 0 && isNode(one, other.getCluster(), other.getNode());
     }

@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "status",
         description = {
-            "Shows how a cluster is: first a verdict, then its nodes.",
+            "Shows the health of a cluster, and the status of each node.",
             "Exit code 1 if none of them is up, and 6 if none answers."
         },
         footer = {
@@ -40,17 +40,20 @@ public final class StatusCommand extends JsonCommand {
 
     private static final long WATCH_MILLIS = 2_000;
 
-    /** After this time, a node without an answer is shown as hanging. */
+    /** The default timeout, after which a node that has not replied is shown as unreachable. */
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-    private static final String CLEARED = "\u001B[H\u001B[2J\u001B[3J";
+    private static final String CLEAR_SCREEN = "\u001B[H\u001B[2J\u001B[3J";
 
     @Mixin private Endpoints endpoints = new Endpoints();
 
-    @Option(names = "--watch", description = "Shows it again every 2 s, until Ctrl-C.")
+    @Option(names = "--watch", description = "Refreshes the status every 2 s, until Ctrl-C.")
     private boolean watch;
 
-    @Option(names = "--digest", description = "Reads each node's whole state for its digest.")
+    @Option(
+            names = "--digest",
+            description =
+                    "Also shows a digest of each node's state, which it must read completely.")
     private boolean digest;
 
     @Option(names = "--links", description = "Also shows each node's links to the others.")
@@ -67,7 +70,7 @@ public final class StatusCommand extends JsonCommand {
                     () -> {
                         while (!out().checkError()) {
                             endpoints.restartTimeout();
-                            show(isTerminal && !json() ? CLEARED : "");
+                            show(isTerminal && !json() ? CLEAR_SCREEN : "");
                             Thread.sleep(WATCH_MILLIS);
                         }
                         return ExitCode.DONE;
@@ -77,19 +80,15 @@ public final class StatusCommand extends JsonCommand {
         }
     }
 
-    /**
-     * Asks all nodes, and shows their status.
-     *
-     * @param begin printed before the status
-     */
-    private int show(String begin) {
+    /** Requests the status of all nodes and prints it, preceded by {@code prefix}. */
+    private int show(String prefix) {
         KvClientConfig config = digest ? endpoints.config() : endpoints.config(TIMEOUT);
         NodeReplies nodes = NodeReplies.ask(config, digest);
         if (nodes.replies().isEmpty() && !watch) {
             return CommandRunner.failed(
                     Failure.nobodyAnswers(), spec.commandLine(), json() ? json(nodes) : new Json());
         }
-        out().print(begin);
+        out().print(prefix);
         if (json()) {
             out().println(json(nodes));
         } else {
@@ -102,7 +101,7 @@ public final class StatusCommand extends JsonCommand {
         return nodes.isAnyUp() ? ExitCode.DONE : ExitCode.FAILED;
     }
 
-    /** Of several clusters, each has its verdict in a list. */
+    /** The verdict as JSON; a list of verdicts if the nodes belong to several clusters. */
     static Json verdicts(Map<String, Map<String, StatusReply>> clusters) {
         if (clusters.size() < 2) {
             return verdict(clusters.values().stream().findFirst().orElse(Map.of()));

@@ -20,10 +20,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Asks the given nodes for their status, and the members that these name, within one timeout. */
+/** Requests the status of the given nodes and of the members they list, within one timeout. */
 final class StatusRound implements AutoCloseable {
 
-    /** Replies that are older when the last node is given up are renewed, within as long again. */
+    /**
+     * Replies are refreshed if failed nodes delayed the round this long; also the timeout for that.
+     */
     private static final Duration FRESH = Duration.ofSeconds(1);
 
     private static final Executor DIAGNOSES = DaemonThreads.named("diagnose");
@@ -33,8 +35,10 @@ final class StatusRound implements AutoCloseable {
     private final SharedTimeout time = new SharedTimeout();
     private final List<KvClient> clients = new ArrayList<>();
 
-    /** What each endpoint adds to the replies, in the order in which they were asked. */
-    private final Map<String, CompletableFuture<Consumer<NodeReplies>>> asked =
+    /**
+     * For each endpoint in the order of the calls, an action that adds its outcome to the result.
+     */
+    private final Map<String, CompletableFuture<Consumer<NodeReplies>>> outcomes =
             new LinkedHashMap<>();
 
     StatusRound(KvClientConfig config, boolean digest) {
@@ -45,14 +49,15 @@ final class StatusRound implements AutoCloseable {
     NodeReplies run() {
         long begin = System.nanoTime();
         Set<String> next = new TreeSet<>(config.endpoints());
-        boolean isEnded = false;
-        while (!next.isEmpty() || !isEnded) {
-            next.forEach(endpoint -> asked.put(endpoint, ask(endpoint)));
-            // Not at the first reply: the other nodes would be asked twice, under two names. Nor at
-            // the last: a node that hangs would leave no time for the further members.
-            allEnded().completeOnTimeout(null, left().toNanos() / 2, TimeUnit.NANOSECONDS).join();
-            isEnded = allEnded().isDone();
-            next = unasked();
+        boolean isDone = false;
+        while (!next.isEmpty() || !isDone) {
+            next.forEach(endpoint -> outcomes.put(endpoint, call(endpoint)));
+            // Wait half of the remaining time before calling newly discovered members. Without a
+            // wait, nodes would be called twice under different addresses. With a full wait, a
+            // hanging node would leave no time for them.
+            allDone().completeOnTimeout(null, left().toNanos() / 2, TimeUnit.NANOSECONDS).join();
+            isDone = allDone().isDone();
+            next = uncalled();
         }
         NodeReplies nodes = known();
         Set<String> missed = nodes.missingMembers();
@@ -68,10 +73,10 @@ final class StatusRound implements AutoCloseable {
         return time.left(config.timeout());
     }
 
-    private CompletableFuture<Consumer<NodeReplies>> ask(String endpoint) {
+    private CompletableFuture<Consumer<NodeReplies>> call(String endpoint) {
         return status(endpoint, this::left)
                 .<Consumer<NodeReplies>>thenApply(reply -> nodes -> nodes.add(endpoint, reply))
-                .exceptionallyAsync(failure -> explained(endpoint, failure), DIAGNOSES);
+                .exceptionallyAsync(failure -> diagnosed(endpoint, failure), DIAGNOSES);
     }
 
     private CompletableFuture<StatusReply> status(String endpoint, Supplier<Duration> timeout) {
@@ -84,25 +89,25 @@ final class StatusRound implements AutoCloseable {
         }
     }
 
-    /** Blocks while it looks at the port of a silent node. */
-    private Consumer<NodeReplies> explained(String endpoint, Throwable failure) {
+    /** Finds the reason for a failed call. Blocks while it probes the node's port. */
+    private Consumer<NodeReplies> diagnosed(String endpoint, Throwable failure) {
         String reason = Failure.of(failure).reason(config, endpoint);
         return nodes -> nodes.failures().put(endpoint, reason);
     }
 
-    private CompletableFuture<Void> allEnded() {
-        return CompletableFuture.allOf(asked.values().toArray(new CompletableFuture<?>[0]));
+    private CompletableFuture<Void> allDone() {
+        return CompletableFuture.allOf(outcomes.values().toArray(new CompletableFuture<?>[0]));
     }
 
-    private Set<String> unasked() {
-        Set<String> further = known().missingMembers();
-        further.removeAll(asked.keySet());
-        return further;
+    private Set<String> uncalled() {
+        Set<String> missing = known().missingMembers();
+        missing.removeAll(outcomes.keySet());
+        return missing;
     }
 
     private NodeReplies known() {
         NodeReplies nodes = new NodeReplies(new TreeMap<>(), new TreeMap<>());
-        for (CompletableFuture<Consumer<NodeReplies>> outcome : asked.values()) {
+        for (CompletableFuture<Consumer<NodeReplies>> outcome : outcomes.values()) {
             if (outcome.isDone()) {
                 outcome.join().accept(nodes);
             }

@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 
-/** A cluster for people: its verdict, then its nodes by their numbers. Fits into 80 columns. */
+/** Prints the text of {@code status}: the verdict, then a table of nodes, within 80 columns. */
 final class StatusText {
 
     private static final String UNKNOWN = "-";
@@ -36,7 +36,7 @@ final class StatusText {
     private final Instant now;
 
     /**
-     * @param replies those of the nodes of one cluster, by the endpoints that were asked
+     * @param replies the replies from the nodes of one cluster, by endpoint
      */
     StatusText(Map<String, StatusReply> replies, Instant now) {
         this.verdict = ClusterVerdict.of(replies.values(), now);
@@ -50,7 +50,7 @@ final class StatusText {
         replies.forEach((endpoint, reply) -> addresses.put(reply.getNode(), endpoint));
     }
 
-    /** Prints the clusters to which the nodes belong, mostly one. */
+    /** Prints each cluster that the nodes belong to; usually there is only one. */
     static void print(PrintWriter out, NodeReplies nodes, Endpoints endpoints) {
         Instant now = Instant.now();
         Map<String, Map<String, StatusReply>> clusters = nodes.clusters();
@@ -76,10 +76,10 @@ final class StatusText {
     }
 
     /**
-     * The command that helps; empty if all is well.
+     * Suggests the next command to run; empty if the cluster is healthy.
      *
      * @param canRestart whether {@code quorate up} can restart a node
-     * @param again the options that name the cluster
+     * @param again the options that select the cluster
      */
     static Optional<String> advice(NodeReplies nodes, IntPredicate canRestart, String again) {
         ClusterVerdict verdict = nodes.verdict();
@@ -114,7 +114,7 @@ final class StatusText {
                     node.node(),
                     node.role().isEmpty() ? node.condition().word() : node.role(),
                     lag(node),
-                    heard(node, reply),
+                    lastContact(node, reply),
                     reply.map(StatusReply::getVersion).orElse(UNKNOWN),
                     reply.filter(StatusReply::hasDataBytes)
                             .map(known -> Amount.ofBytes(known.getDataBytes()))
@@ -131,7 +131,7 @@ final class StatusText {
         printFrontEnds(out);
     }
 
-    /** The protocols other than the main one, whose addresses are in the table of nodes. */
+    /** Prints a table of the client protocols other than gRPC, if any node serves one. */
     private void printFrontEnds(PrintWriter out) {
         if (replies.values().stream().allMatch(reply -> reply.getFrontEndsCount() <= 1)) {
             return;
@@ -188,23 +188,23 @@ final class StatusText {
                 .format(at);
     }
 
-    /**
-     * The time of the last contact with a node; a new leader may only know when the node was lost.
-     */
-    private String heard(NodeVerdict node, Optional<StatusReply> reply) {
+    /** The time of the last contact. A new leader may only know when the connection was lost. */
+    private String lastContact(NodeVerdict node, Optional<StatusReply> reply) {
         if (reply.isPresent()) {
             return "now";
         }
         if (node.sinceContactMillis().isPresent()) {
             return Amount.ago(Duration.ofMillis(node.sinceContactMillis().getAsLong()));
         }
-        // A node that hangs is silent for a while before its connections are given up.
+        // A lower bound: a hanging node is silent for a while before its connections time out.
         return node.since()
                 .map(lost -> ">" + Amount.ago(Duration.between(lost, now)))
                 .orElse(UNKNOWN);
     }
 
-    /** A node that is down has not caught up, even if nothing was written since. */
+    /**
+     * The lag of a node. A node that is down never shows 0, which would suggest that it is fine.
+     */
     private static String lag(NodeVerdict node) {
         long least = node.condition() == NodeVerdict.Condition.DOWN ? 1 : 0;
         long lag = node.lag().orElse(-1);

@@ -1,4 +1,4 @@
-/** {@code quorate cluster}: a class for each of its commands; and {@code quorate status}. */
+/** {@code quorate status}, and {@code quorate cluster} with a class for each subcommand. */
 @NullMarked
 package io.quorate.cli.cluster;
 

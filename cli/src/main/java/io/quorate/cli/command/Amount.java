@@ -3,7 +3,7 @@ package io.quorate.cli.command;
 import java.time.Duration;
 import java.util.Locale;
 
-/** Sizes and times as people say them, in a few letters. */
+/** Formats counts, sizes and durations in a short, readable form. */
 public final class Amount {
 
     private static final String[] SIZES = {"B", "kB", "MB", "GB", "TB", "PB"};
@@ -16,7 +16,7 @@ public final class Amount {
         return count + " " + unit(count, plural);
     }
 
-    /** A regular plural, or its singular for a count of 1. */
+    /** The singular of a regular plural if the count is 1, otherwise the plural. */
     static String unit(long count, String plural) {
         return count == 1 ? plural.replaceFirst("ies\\b", "ys").replaceFirst("s\\b", "") : plural;
     }
@@ -42,10 +42,7 @@ public final class Amount {
         return String.format(Locale.ROOT, isShort ? "%.1f ms" : "%.0f ms", micros / 1e3);
     }
 
-    /**
-     * A duration, such as {@code 3 min}: in the largest unit of which it has at least two, or in
-     * seconds.
-     */
+    /** A duration such as {@code 3 min}, in the largest unit that gives at least 2, or seconds. */
     public static String ofTime(Duration time) {
         if (time.toDays() >= 2) {
             return time.toDays() + " d";
@@ -56,7 +53,7 @@ public final class Amount {
         return time.toMinutes() >= 2 ? time.toMinutes() + " min" : time.toSeconds() + " s";
     }
 
-    /** The same, but in milliseconds below a second. */
+    /** Like {@link #ofTime}, but in milliseconds if it is less than a second. */
     public static String ofShortTime(Duration time) {
         return time.toSeconds() < 1 ? time.toMillis() + " ms" : ofTime(time);
     }

@@ -34,16 +34,12 @@ public final class ByteText {
         return text.flip().toString();
     }
 
-    /**
-     * One byte that need not be text.
-     *
-     * @param value from 0 to 255
-     */
+    /** The character for a single byte from 0 to 255: ASCII, or else a surrogate. */
     public static char of(int value) {
         return (char) (value < ASCII_END ? value : SURROGATES + value);
     }
 
-    /** The bytes of a string. */
+    /** Converts a string back to its bytes. */
     public static byte[] bytes(String text) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(text.length());
         int from = 0;
@@ -58,12 +54,12 @@ public final class ByteText {
         return bytes.toByteArray();
     }
 
-    /** Whether all of a string is text, and no part of it a mere byte. */
+    /** Whether a string came from valid UTF-8, and so contains no escaped byte. */
     public static boolean isText(String text) {
         return text.codePoints().noneMatch(ByteText::isByte);
     }
 
-    /** Whether a code point of a string represents a byte that is no text. */
+    /** Whether a code point is an escaped byte, which was not valid UTF-8. */
     public static boolean isByte(int codePoint) {
         return codePoint >= SURROGATES + ASCII_END && codePoint <= SURROGATES + BYTE_MAX;
     }

@@ -2,7 +2,7 @@ package io.quorate.cli.command;
 
 import java.io.PrintWriter;
 
-/** Colours of words, if the terminal supports them and the user has not turned them off. */
+/** ANSI colours. They are used only on a terminal, and not if {@code NO_COLOR} is set. */
 public enum Colour {
     GREEN(32),
     YELLOW(33),

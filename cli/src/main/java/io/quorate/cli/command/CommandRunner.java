@@ -23,32 +23,32 @@ import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.TypeConversionException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Output of commands, and the exit codes of their failures. */
+/** Configures picocli, and turns the failures of commands into messages and exit codes. */
 public final class CommandRunner {
 
     private CommandRunner() {}
 
-    /** Sets the output of a command, its common options and help, and its reports of failures. */
+    /** Sets up a command tree: output streams, common options, help layout and error handling. */
     public static CommandLine prepare(CommandLine line, PrintWriter out, PrintWriter err) {
         HelpText.applyTo(line);
         return prepareToRun(line, out, err);
     }
 
-    /** The same for a command that will not print its help. */
+    /** Like {@link #prepare}, without the help layout, which saves time at startup. */
     public static CommandLine prepareToRun(CommandLine line, PrintWriter out, PrintWriter err) {
         CommonOptions.addTo(line);
         line.setOut(out);
         line.setErr(err);
         line.setCaseInsensitiveEnumValuesAllowed(true);
-        // A word that begins with @ is no file of further words.
+        // An argument such as @name is a key or value, not a file with more arguments.
         line.setExpandAtFiles(false);
         line.registerConverter(Path.class, new Paths());
-        line.setParameterExceptionHandler(new Mistakes());
+        line.setParameterExceptionHandler(new ParseErrors());
         line.setExecutionExceptionHandler(new Failures());
         return line;
     }
 
-    // Not lambdas: with them, Java cannot keep classes of picocli in its archive.
+    // Classes instead of lambdas: the JVM cannot archive lambdas for picocli's interfaces.
 
     private static final class Paths implements ITypeConverter<Path> {
         @Override
@@ -57,10 +57,10 @@ public final class CommandRunner {
         }
     }
 
-    private static final class Mistakes implements IParameterExceptionHandler {
+    private static final class ParseErrors implements IParameterExceptionHandler {
         @Override
         public int handleParseException(ParameterException mistake, String[] words) {
-            return misunderstood(mistake, words);
+            return reportParseError(mistake, words);
         }
     }
 
@@ -72,7 +72,7 @@ public final class CommandRunner {
         }
     }
 
-    private static int misunderstood(ParameterException mistake, String... words) {
+    private static int reportParseError(ParameterException mistake, String... words) {
         CommandLine command = mistake.getCommandLine();
         PrintWriter err = command.getErr();
         if (words.length == 0) {
@@ -81,8 +81,8 @@ public final class CommandRunner {
         }
         CommandSpec spec = command.getCommandSpec();
         String help = "; see '" + spec.qualifiedName() + " --help'";
-        Failure failure = Failure.usage(said(mistake) + help);
-        tell(failure, command, CommonOptions.asksForJson(spec, words), new Json());
+        Failure failure = Failure.usage(describe(mistake) + help);
+        print(failure, command, CommonOptions.asksForJson(spec, words), new Json());
         similar(mistake)
                 .ifPresentOrElse(
                         meant -> err.println("Did you mean: " + meant + "?"),
@@ -90,8 +90,8 @@ public final class CommandRunner {
         return ExitCode.USAGE;
     }
 
-    /** The message of a mistake; picocli names a word that it cannot place by its index. */
-    private static String said(ParameterException mistake) {
+    /** The message of a parse error. It names a surplus argument, where picocli gives its index. */
+    private static String describe(ParameterException mistake) {
         if (!(mistake instanceof UnmatchedArgumentException unmatched)
                 || unmatched.isUnknownOption()
                 || unmatched.getUnmatched().isEmpty()) {
@@ -99,11 +99,13 @@ public final class CommandRunner {
         }
         String word = "'" + unmatched.getUnmatched().get(0) + "'";
         return mistake.getCommandLine().getSubcommands().isEmpty()
-                ? word + " is a word too many"
+                ? word + " is an argument too many"
                 : "there is no command " + word;
     }
 
-    /** The command that was meant; picocli looks for those of options. */
+    /**
+     * The subcommand that the user probably meant. For options, picocli has its own suggestions.
+     */
     private static Optional<String> similar(ParameterException mistake) {
         return mistake instanceof UnmatchedArgumentException unmatched
                         && !unmatched.isUnknownOption()
@@ -119,10 +121,9 @@ public final class CommandRunner {
     }
 
     /**
-     * Reports a failure.
+     * Reports a failure, and returns the exit code.
      *
-     * @param known the fields that are known in spite of it, for programs that read JSON
-     * @return the exit code
+     * @param known partial results to include in the JSON output
      */
     public static int failed(Throwable thrown, CommandLine command, Json known) {
         if (thrown instanceof OutputLostException) {
@@ -137,15 +138,15 @@ public final class CommandRunner {
                             .map(failure::withMessage)
                             .orElse(failure);
         }
-        tell(failure, command, CommonOptions.isSet(spec, CommonOptions.JSON), known);
+        print(failure, command, CommonOptions.isSet(spec, CommonOptions.JSON), known);
         if (CommonOptions.isSet(spec, CommonOptions.VERBOSE)) {
             thrown.printStackTrace(command.getErr());
         }
         return failure.exit();
     }
 
-    /** Prints a failure for people, and for programs that read JSON. */
-    private static void tell(Failure failure, CommandLine command, boolean json, Json known) {
+    /** Prints a failure on standard error, and with {@code --json} also on standard output. */
+    private static void print(Failure failure, CommandLine command, boolean json, Json known) {
         Failure typed = failure.withMessage(TypedName.in(failure.message()));
         command.getErr().println("quorate: " + typed.message());
         if (json) {
@@ -153,15 +154,17 @@ public final class CommandRunner {
         }
     }
 
-    /** A path that an argument names; an empty one would be the present folder. */
+    /**
+     * Converts an argument to a path. Rejects an empty one, which would be the working directory.
+     */
     private static Path path(String text) {
         if (text.isEmpty()) {
             throw new TypeConversionException("the path is empty");
         }
         try {
-            // Shells do not expand it in words such as --dir=~/cluster.
-            boolean isOfHome = text.startsWith("~/") && !Files.exists(Path.of("~"));
-            return isOfHome
+            // Shells do not expand the tilde in arguments such as --dir=~/cluster.
+            boolean isInHome = text.startsWith("~/") && !Files.exists(Path.of("~"));
+            return isInHome
                     ? Path.of(System.getProperty("user.home"), text.substring(2))
                     : Path.of(text);
         } catch (InvalidPathException e) {
@@ -191,7 +194,7 @@ public final class CommandRunner {
         return cause.getMessage() == null ? cause.toString() : cause.getMessage();
     }
 
-    /** The reason why a file cannot be used, for exceptions that express it only by their class. */
+    /** A readable reason for file system exceptions that express it only by their class. */
     private static String reason(FileSystemException failure) {
         if (failure instanceof AccessDeniedException) {
             return "permission denied";
@@ -207,7 +210,7 @@ public final class CommandRunner {
                 : failure.getClass().getSimpleName();
     }
 
-    /** The error when a group of commands is named without one of its commands. */
+    /** The error for a command such as {@code kv} that was given no subcommand. */
     public static UsageException noCommandNamed(CommandSpec group) {
         return new UsageException(
                 "name a command: "

@@ -10,8 +10,8 @@ import picocli.CommandLine.Model.ISetter;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * Options that every command has: {@code --verbose}, and {@code --output} in addition to {@code
- * --json}.
+ * Adds the options that all commands have: {@code --help}, {@code --version}, {@code --verbose},
+ * and {@code --output} wherever there is {@code --json}.
  */
 final class CommonOptions {
 
@@ -21,16 +21,17 @@ final class CommonOptions {
 
     private CommonOptions() {}
 
-    /** The form of a command's output. */
+    /** The values of {@code --output}. */
     enum Form {
         TABLE,
         JSON
     }
 
-    /** Adds them to a command and all below it, unless it has options with these names. */
+    /** Adds the options to a command and its subcommands, except where these names are taken. */
     static void addTo(CommandLine command) {
         CommandSpec spec = command.getCommandSpec();
-        // A command that is a method declares these itself: picocli expects them before its others.
+        // A subcommand that is a method must declare these itself, since picocli expects them
+        // before the method's parameters.
         if (Stream.of("-h", "--help", "-V", "--version")
                 .allMatch(name -> spec.findOption(name) == null)) {
             spec.mixinStandardHelpOptions(true);
@@ -39,7 +40,7 @@ final class CommonOptions {
             spec.addOption(
                     OptionSpec.builder(VERBOSE)
                             .type(boolean.class)
-                            .description("With an error, also prints what lies behind it.")
+                            .description("Prints the stack trace of an error.")
                             .build());
         }
         OptionSpec json = json(spec);
@@ -56,7 +57,7 @@ final class CommonOptions {
         command.getSubcommands().values().forEach(CommonOptions::addTo);
     }
 
-    /** The option for one JSON object; null if the command has none, or one for a file. */
+    /** The flag {@code --json}; null if the command lacks it, or if it takes a file name. */
     private static @Nullable OptionSpec json(CommandSpec spec) {
         OptionSpec json = spec.findOption(JSON);
         return json == null || json.arity().max() > 0 ? null : json;
@@ -68,7 +69,7 @@ final class CommonOptions {
         return option != null && Boolean.TRUE.equals(option.getValue());
     }
 
-    /** Whether invalid words contain a request for JSON. */
+    /** Whether arguments that could not be parsed ask for JSON output. */
     static boolean asksForJson(CommandSpec spec, String... words) {
         List<String> typed = Arrays.asList(words);
         int output = Math.max(typed.indexOf("-o"), typed.indexOf(OUTPUT));
@@ -78,7 +79,7 @@ final class CommonOptions {
                         || (output >= 0 && typed.subList(output, typed.size()).contains("json")));
     }
 
-    /** Sets {@code --json}. */
+    /** Applies the value of {@code --output} to the flag {@code --json}. */
     private record Choice(OptionSpec json) implements ISetter {
         @Override
         public <T> @Nullable T set(@Nullable T chosen) {

@@ -16,15 +16,15 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Reads configs for commands. */
+/** Reads and checks config files, and reports their mistakes as wrong usage. */
 public final class ConfigFiles {
 
     private ConfigFiles() {}
 
     /**
-     * A config without mistakes; its warnings are printed.
+     * Reads a config, and prints its warnings.
      *
-     * @throws UsageException with all mistakes, a line each
+     * @throws UsageException that lists all mistakes, if there are any
      */
     public static Config read(
             @Nullable Path file,
@@ -57,11 +57,7 @@ public final class ConfigFiles {
         return List.copyOf(mistakes);
     }
 
-    /**
-     * Returns if there are no mistakes.
-     *
-     * @throws UsageException with all mistakes, a line each
-     */
+    /** Throws a {@link UsageException} that lists all mistakes, if there are any. */
     public static void refuse(List<Mistake> mistakes) {
         if (!mistakes.isEmpty()) {
             StringBuilder message =

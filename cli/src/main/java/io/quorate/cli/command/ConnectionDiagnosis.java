@@ -21,11 +21,11 @@ import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 
-/** Finds out why no node of a cluster has answered, by checking each port of the cluster. */
+/** Finds out why no node has answered, by probing each endpoint over TCP and TLS. */
 final class ConnectionDiagnosis {
 
     private static final int CONNECT_MILLIS = 1_000;
-    private static final int ANSWER_MILLIS = 500;
+    private static final int HANDSHAKE_MILLIS = 500;
 
     private static final KvTls DEFAULT_TRUST =
             new KvTls(Optional.empty(), Optional.empty(), Optional.empty());
@@ -93,14 +93,14 @@ final class ConnectionDiagnosis {
         return switch (endpoints.keySet().iterator().next()) {
             case SPEAKS_TLS ->
                     "name the cluster's folder with --dir, or its authority with --tls-trust";
-            case SPEAKS_NO_TLS -> "leave out the options of TLS, or ask another port";
-            case UNTRUSTED -> "does --tls-trust name its authority? --verbose tells more";
+            case SPEAKS_NO_TLS -> "leave out the TLS options, or use another port";
+            case UNTRUSTED -> "does --tls-trust name its authority? --verbose shows details";
             case REFUSED ->
                     startable
                             ? "start the cluster: quorate up" + again
                             : "is it started, and the port right?";
             case UNKNOWN_HOST, UNREACHABLE -> "is the address right?";
-            case SLOW -> "look at it: quorate status" + again + "; --timeout gives it more time";
+            case SLOW -> "check it: quorate status" + again + "; --timeout gives it more time";
         };
     }
 
@@ -125,7 +125,7 @@ final class ConnectionDiagnosis {
         Optional<KvTls> tls = config.security().tls();
         boolean clientUsesTls = tls.isPresent();
         SSLSocketFactory factory = tls.orElse(DEFAULT_TRUST).sslContext().getSocketFactory();
-        socket.setSoTimeout(ANSWER_MILLIS);
+        socket.setSoTimeout(HANDSHAKE_MILLIS);
         try (SSLSocket secured =
                 (SSLSocket) factory.createSocket(socket, node.host(), node.port(), true)) {
             secured.startHandshake();

@@ -33,8 +33,8 @@ record Credentials(
         if (options.tokenFile != null) {
             return Optional.of(KvToken.read(options.tokenFile));
         }
-        // A token in the environment may belong to another cluster. So a folder that --dir does
-        // not name gets its own token, if it has one.
+        // A token in the environment may belong to another cluster, so it takes precedence over the
+        // folder's token only if --dir names the folder.
         return options.directory == null
                 ? folderToken().or(this::environmentToken)
                 : environmentToken().or(this::folderToken);

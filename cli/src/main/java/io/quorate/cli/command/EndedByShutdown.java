@@ -4,44 +4,44 @@ import java.io.IOException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Lets a task clean up when the process has to end. */
+/** Interrupts a task when the JVM shuts down, such as on Ctrl-C, so that it can clean up. */
 public final class EndedByShutdown {
 
     private static final long TIMEOUT_SECONDS = 20;
 
     private EndedByShutdown() {}
 
-    /** Something that ends early when its thread is interrupted. */
+    /** A task that returns an exit code, and stops early when its thread is interrupted. */
     public interface Work {
         int run() throws IOException, InterruptedException;
     }
 
     /**
-     * Runs {@code work} on this thread. If the process has to end during this, the thread is
-     * interrupted, and the process waits for the end of the work for a limited time.
+     * Runs {@code work} on this thread. A shutdown of the JVM interrupts the thread, and then waits
+     * a limited time for the work to return.
      */
     public static int run(Work work) throws IOException, InterruptedException {
-        CountDownLatch ended = new CountDownLatch(1);
+        CountDownLatch finished = new CountDownLatch(1);
         Thread worker = Thread.currentThread();
         Thread hook =
                 new Thread(
                         () -> {
                             worker.interrupt();
-                            await(ended);
+                            await(finished);
                         },
                         "shutdown");
         Runtime.getRuntime().addShutdownHook(hook);
         try {
             return work.run();
         } finally {
-            ended.countDown();
+            finished.countDown();
             remove(hook);
         }
     }
 
-    private static void await(CountDownLatch ended) {
+    private static void await(CountDownLatch finished) {
         try {
-            ended.await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            finished.await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -51,7 +51,7 @@ public final class EndedByShutdown {
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
         } catch (IllegalStateException e) {
-            // The process is ending, and the hook has done its work.
+            // The JVM is already shutting down, so the hook cannot be removed.
         }
     }
 }

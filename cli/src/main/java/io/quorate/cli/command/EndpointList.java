@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Reads the endpoints that a person typed. */
+/** Parses a list of endpoints, separated by commas, semicolons or white space. */
 final class EndpointList {
 
     private static final Pattern SEPARATOR = Pattern.compile("[,;\\s]+");
@@ -33,7 +33,7 @@ final class EndpointList {
         return List.copyOf(endpoints);
     }
 
-    /** An address may be copied from a browser. */
+    /** Parses one endpoint. Accepts {@code http://host:port/}, as copied from a browser. */
     private static String endpoint(String typed) {
         boolean isHttp = typed.toLowerCase(Locale.ROOT).startsWith(HTTP);
         String bare = isHttp ? typed.substring(HTTP.length()) : typed;

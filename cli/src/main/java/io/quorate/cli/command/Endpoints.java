@@ -140,7 +140,7 @@ public final class Endpoints {
         return configForPart(options.timeout().isEmpty() ? 1 : calls);
     }
 
-    /** Divides the rest of {@code --timeout} among calls; without it, the default timeout. */
+    /** Divides the rest of {@code --timeout}, or else the default timeout, among calls. */
     public KvClientConfig configForPart(int calls) {
         KvClientConfig all = options.timeout().isEmpty() ? configWith(timeout()) : config();
         return withTimeout(all, all.timeout().dividedBy(calls));

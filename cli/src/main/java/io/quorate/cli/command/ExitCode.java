@@ -13,22 +13,22 @@ public final class ExitCode {
     /** Wrong usage or config. */
     public static final int USAGE = 2;
 
-    /** A key that a transaction read was written since. */
+    /** A transaction conflicted: a key that it had read was written in the meantime. */
     public static final int CONFLICT = 3;
 
     /** A node has stopped because of an error, and can continue after a restart. */
     public static final int STOPPED = 4;
 
-    /** A node cannot continue until an operator has acted: a restart would end in the same way. */
+    /** A node cannot continue until an operator has acted: a restart would fail in the same way. */
     public static final int NEEDS_OPERATOR = 5;
 
     /** The cluster did not answer. Nothing was changed. */
     public static final int UNANSWERED = 6;
 
-    /** The cluster did not answer a change that was sent, which may have been made. */
+    /** A write was sent but not answered, so it may or may not have taken effect. */
     public static final int UNKNOWN = 7;
 
-    /** What each of them means, from 0 up. */
+    /** The description of each exit code, indexed by the code. */
     public static final List<String> MEANINGS =
             List.of(
                     "done",
@@ -36,10 +36,10 @@ public final class ExitCode {
                     "wrong usage or config",
                     "conflict: data that a transaction read has been written since",
                     "the node has stopped by itself: start it again",
-                    "the node cannot go on until you do what its message says",
+                    "the node cannot continue until you follow the advice in its message",
                     "no answer: the cluster was not reached, has no leader, or took too long; nothing"
                             + " was changed",
-                    "no answer to a change, which may have been made: look before you repeat it");
+                    "no answer to a change, which may have taken effect: check before you repeat it");
 
     private ExitCode() {}
 }

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reaches a cluster by its folder: endpoints, trust and token. */
+/** Reads what a client needs from a cluster's folder: endpoints, TLS authority and token. */
 final class FolderAccess {
 
     private static final String ADMINISTRATOR = "root";
@@ -25,7 +25,7 @@ final class FolderAccess {
     private FolderAccess(ClusterFolder folder) {
         this.folder = folder;
         this.config = new ConfigReader().read(folder.config(), Map.of(), List.of());
-        // A client needs only the members; other mistakes matter to nodes alone.
+        // A client needs only the members, so it ignores all other mistakes.
         if (config.members().isEmpty() && !config.mistakes().isEmpty()) {
             throw new UsageException(config.mistakes().get(0).toString());
         }
@@ -77,7 +77,9 @@ final class FolderAccess {
         }
     }
 
-    /** Whether 'quorate up' has started a node on this machine, and its process is gone. */
+    /**
+     * Whether {@code quorate up} has started a node on this machine, and its process has exited.
+     */
     boolean hasExited(NodeId node) {
         try {
             return Files.exists(folder.log(node)) && folder.process(node).isEmpty();
@@ -98,7 +100,7 @@ final class FolderAccess {
         return folder.path();
     }
 
-    /** Where its nodes serve clients over a protocol. */
+    /** The client addresses of the nodes for a protocol. */
     List<String> endpoints(String protocol) {
         return config.members().stream()
                 .map(member -> member.clientAddress(protocol))
@@ -106,11 +108,7 @@ final class FolderAccess {
                 .toList();
     }
 
-    /**
-     * Where its nodes serve clients over a protocol.
-     *
-     * @throws UsageException if they do not
-     */
+    /** Like {@link #endpoints}, but throws a {@link UsageException} if there are none. */
     List<String> requireEndpoints(String protocol) {
         List<String> endpoints = endpoints(protocol);
         if (endpoints.isEmpty()) {
@@ -131,7 +129,7 @@ final class FolderAccess {
                 : Optional.of(new KvTls(Optional.empty(), Optional.empty(), trust));
     }
 
-    /** The token of its admin, if one was made. */
+    /** The admin token, if the folder has one. */
     Optional<KvToken> token() {
         Path file = folder.token(KvRole.ADMIN);
         return Files.exists(file) ? Optional.of(KvToken.read(file)) : Optional.empty();

@@ -15,7 +15,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
-/** How help looks: options in groups, the command's own first, and examples that can be copied. */
+/** The layout of {@code --help}: options in groups, and examples that can be copied. */
 public final class HelpText {
 
     private static final Set<String> COMMON =
@@ -26,13 +26,15 @@ public final class HelpText {
                     "--help",
                     "--version");
 
-    /** The default of an option that a variable can replace. */
+    /**
+     * Matches the part of an option's description that names an environment variable as default.
+     */
     private static final Pattern VARIABLE =
             Pattern.compile(" \\(default: \\$QUORATE_(?!TOKEN)[^)]*\\)");
 
     private HelpText() {}
 
-    /** Lets a command, and all below it, show its help so. */
+    /** Applies this layout to a command and its subcommands. */
     static void applyTo(CommandLine command) {
         Map<String, IHelpSectionRenderer> sections = command.getHelpSectionMap();
         sections.put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, new Options());
@@ -41,9 +43,7 @@ public final class HelpText {
         layOut(command);
     }
 
-    /**
-     * The options follow below; a usage line with all of them would hide the required arguments.
-     */
+    /** Sets the headings, and abbreviates the usage line so that required arguments stand out. */
     private static void layOut(CommandLine command) {
         UsageMessageSpec usage = command.getCommandSpec().usageMessage();
         usage.abbreviateSynopsis(true);
@@ -68,7 +68,7 @@ public final class HelpText {
                 .toArray(String[]::new);
     }
 
-    /** A copy belongs to no command, where picocli finds the names of its own options. */
+    /** Copies an option only if its description changes: a copy loses its link to the command. */
     private static OptionSpec described(CommandSpec command, OptionSpec option) {
         String[] description = description(command, option);
         return Arrays.equals(description, option.description())
@@ -103,7 +103,7 @@ public final class HelpText {
         List<OptionSpec> connection = new ArrayList<>();
         List<OptionSpec> common = new ArrayList<>();
         for (OptionSpec option : help.commandSpec().options()) {
-            if (isOfConnection(option)) {
+            if (isConnectionOption(option)) {
                 connection.add(option);
             } else {
                 (COMMON.contains(option.longestName()) ? common : own).add(option);
@@ -111,11 +111,11 @@ public final class HelpText {
         }
         boolean isAlone = own.isEmpty() && connection.isEmpty();
         return group(help, "", own)
-                + group(help, "%nThe cluster, and the way to it:%n", connection)
-                + group(help, isAlone ? "" : "%nAs in other commands:%n", common);
+                + group(help, "%nConnection options:%n", connection)
+                + group(help, isAlone ? "" : "%nCommon options:%n", common);
     }
 
-    private static boolean isOfConnection(OptionSpec option) {
+    private static boolean isConnectionOption(OptionSpec option) {
         return option.userObject() instanceof Field field
                 && field.getDeclaringClass().equals(ConnectionOptions.class);
     }
@@ -124,7 +124,7 @@ public final class HelpText {
         if (options.isEmpty()) {
             return "";
         }
-        // All options together give the widths of the columns.
+        // Compute the column widths from all options, so that the groups are aligned.
         Help.Layout layout =
                 help.createDefaultLayout(
                         help.commandSpec().options(),
@@ -137,7 +137,7 @@ public final class HelpText {
         return String.format(heading) + layout;
     }
 
-    /** Longer lines than picocli's would be: a shell does not take half a word. */
+    /** Renders the examples without picocli's line wrapping, so that they can be copied. */
     private static String examples(Help help) {
         return Arrays.stream(help.commandSpec().usageMessage().footer())
                 .map(line -> TypedName.in(String.format(line)) + System.lineSeparator())

@@ -25,9 +25,9 @@ public final class OptionValues {
     private OptionValues() {}
 
     /**
-     * A number of seconds.
+     * Converts a number of seconds.
      *
-     * @throws UsageException that names the option, if it is negative or beyond a day
+     * @throws UsageException that names the option, if the number is negative or exceeds a day
      */
     public static Duration seconds(String option, double seconds) {
         if (!(seconds >= 0 && seconds <= SECONDS_MAX)) {
@@ -38,9 +38,9 @@ public final class OptionValues {
     }
 
     /**
-     * A time such as {@code 500ms} or {@code 1.5h}; a number alone is seconds.
+     * Parses a duration such as {@code 500ms} or {@code 1.5h}; the default unit is seconds.
      *
-     * @throws UsageException that names the option, if the text is no time of at least 1 ms
+     * @throws UsageException that names the option, unless it is a duration of at least 1 ms
      */
     public static Duration time(String option, String text) {
         Matcher parts = TIME.matcher(text.strip().toLowerCase(Locale.ROOT));
@@ -60,11 +60,7 @@ public final class OptionValues {
         return Duration.ofMillis(millis);
     }
 
-    /**
-     * The number of a node.
-     *
-     * @throws UsageException if the text is not such a number
-     */
+    /** Parses a node ID, and throws a {@link UsageException} if it is invalid. */
     public static NodeId node(String text) {
         return UsageException.ifInvalid(() -> NodeId.parse(text));
     }

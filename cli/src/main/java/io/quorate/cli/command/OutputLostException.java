@@ -1,6 +1,6 @@
 package io.quorate.cli.command;
 
-/** Ends a command that has more to show when its output cannot be written. */
+/** Aborts a command whose output can no longer be written, such as to a closed pipe. */
 public final class OutputLostException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

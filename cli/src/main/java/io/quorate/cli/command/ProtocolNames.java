@@ -3,7 +3,7 @@ package io.quorate.cli.command;
 import io.quorate.kv.protocol.KvProtocol;
 import java.util.Iterator;
 
-/** The protocols that clients can speak, for the help of options. */
+/** The names of the available client protocols, for the help and completion of options. */
 public final class ProtocolNames implements Iterable<String> {
 
     @Override

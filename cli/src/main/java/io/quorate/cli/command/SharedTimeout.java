@@ -2,44 +2,44 @@ package io.quorate.cli.command;
 
 import java.time.Duration;
 
-/** The timeout that all calls of a command share. It runs from the first of them. */
+/** The timeout that all calls of a command share. It starts with the first call. */
 public final class SharedTimeout {
 
     /**
-     * A call has at least this part of it, so that nodes that answer can still be asked when one
-     * that hangs has used it up.
+     * A call gets at least a tenth of the timeout, so that healthy nodes can still be called after
+     * a hanging node has used it up.
      */
-    private static final int LEAST_PART = 10;
+    private static final int MINIMUM_DIVISOR = 10;
 
     private boolean shared = true;
     private boolean running;
     private long begunNanos;
 
-    /** Lets it run again from the next call. */
+    /** Restarts the timeout with the next call. */
     synchronized void restart() {
         shared = true;
         running = false;
     }
 
-    /** Gives each call all of it until {@link #restart}: for work of any length. */
+    /** Gives each call the full timeout until {@link #restart}, for work of any length. */
     synchronized void applyToEachCall() {
         shared = false;
         running = false;
     }
 
     /** How long a call that begins now may take. */
-    public synchronized Duration left(Duration whole) {
+    public synchronized Duration left(Duration full) {
         if (!running) {
             running = shared;
             begunNanos = System.nanoTime();
-            return whole;
+            return full;
         }
-        Duration left = whole.minusNanos(System.nanoTime() - begunNanos);
-        Duration least = whole.dividedBy(LEAST_PART);
+        Duration left = full.minusNanos(System.nanoTime() - begunNanos);
+        Duration least = full.dividedBy(MINIMUM_DIVISOR);
         return left.compareTo(least) < 0 ? least : left;
     }
 
-    synchronized boolean isOver(Duration whole) {
-        return running && System.nanoTime() - begunNanos >= whole.toNanos();
+    synchronized boolean isOver(Duration full) {
+        return running && System.nanoTime() - begunNanos >= full.toNanos();
     }
 }

@@ -12,13 +12,13 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Standard output. Takes any bytes as {@link ByteText}, and knows whether they were written. */
+/** Standard output that writes {@link ByteText} as its original bytes, and records write errors. */
 public final class StandardOutput extends PrintWriter {
 
-    private static final Path NOTHING = Path.of("/dev/null");
+    private static final Path DEV_NULL = Path.of("/dev/null");
 
-    /** As much as its buffer has. */
-    private static final int PART_BYTES = 8 << 10;
+    /** The size of the buffer, and of the chunks in which long texts are written. */
+    private static final int CHUNK_BYTES = 8 << 10;
 
     private final Target target;
 
@@ -36,19 +36,19 @@ public final class StandardOutput extends PrintWriter {
         return new StandardOutput(new Target(file));
     }
 
-    /** Why something could not be written; empty if all was. */
+    /** The first write error; empty if everything was written. */
     public Optional<IOException> failure() {
         return Optional.ofNullable(target.failure);
     }
 
-    /** Whether a reader took a part and has gone, as {@code head} does. */
-    public boolean isLeft() {
-        return target.taken && !hasReader();
+    /** Whether the reader closed the pipe after reading some output, as {@code head} does. */
+    public boolean wasClosedByReader() {
+        return target.delivered && !hasReader();
     }
 
-    /** Whether the output may still have a reader. Linux reports a pipe without one. */
+    /** False if the output is a pipe that has no reader. Only Linux can detect that. */
     public boolean hasReader() {
-        try (FileChannel nothing = FileChannel.open(NOTHING)) {
+        try (FileChannel nothing = FileChannel.open(DEV_NULL)) {
             // Even a transfer of no bytes fails if the pipe has lost its reader.
             nothing.transferTo(0, 1, target.file.getChannel());
             return true;
@@ -62,11 +62,11 @@ public final class StandardOutput extends PrintWriter {
         private final FileOutputStream file;
         private final OutputStream buffer;
         private volatile @Nullable IOException failure;
-        private volatile boolean taken;
+        private volatile boolean delivered;
 
         Target(FileOutputStream file) {
             this.file = file;
-            this.buffer = new BufferedOutputStream(file, PART_BYTES);
+            this.buffer = new BufferedOutputStream(file, CHUNK_BYTES);
         }
 
         @Override
@@ -82,11 +82,14 @@ public final class StandardOutput extends PrintWriter {
         @Override
         public void write(String text) throws IOException {
             byte[] bytes = ByteText.bytes(text);
-            for (int from = 0; from < bytes.length; from += PART_BYTES) {
+            for (int from = 0; from < bytes.length; from += CHUNK_BYTES) {
                 int part = from;
-                attempt(() -> buffer.write(bytes, part, Math.min(PART_BYTES, bytes.length - part)));
-                // A whole part does not stay in the buffer.
-                taken |= failure == null && bytes.length - from >= PART_BYTES;
+                attempt(
+                        () ->
+                                buffer.write(
+                                        bytes, part, Math.min(CHUNK_BYTES, bytes.length - part)));
+                // A full chunk bypasses the buffer, so the reader has received it.
+                delivered |= failure == null && bytes.length - from >= CHUNK_BYTES;
             }
         }
 
@@ -94,7 +97,7 @@ public final class StandardOutput extends PrintWriter {
         public void flush() throws IOException {
             attempt(buffer::flush);
             if (failure == null) {
-                taken = true;
+                delivered = true;
             }
         }
 

@@ -8,14 +8,14 @@ import picocli.CommandLine;
 import picocli.CommandLine.ParseResult;
 
 /**
- * The commands below a command, in the order of its help. Reading the options of a class takes long
- * at the start of a process. So only the called command is added, if the words identify it.
+ * The subcommands of a command, in the order of its help. Reflecting on the options of a class is
+ * slow at startup, so only the subcommand that the arguments name is added to the parser.
  */
 public final class Subcommands {
 
     private final Map<String, Class<?>> classes = new LinkedHashMap<>();
 
-    /** A command with others below it. */
+    /** A command that has subcommands. */
     public interface Group {
         Subcommands subcommands();
     }
@@ -34,17 +34,16 @@ public final class Subcommands {
         return parsed;
     }
 
-    /** Adds to a command, if it is a group, all that is below it. */
+    /** Adds all subcommands, recursively, if the command is a {@link Group}. */
     public static void addAll(CommandLine command) {
         addNamed(command, List.of());
     }
 
     /**
-     * Adds to a command, if it is a group, the one below it that the words name, and to that one
-     * the same; or all, if they name none. The name may have been the value of an option: then
-     * picocli does not understand the words.
+     * Adds the subcommand that the arguments name, recursively, or all if they name none. If that
+     * name was really the value of an option, parsing fails, and the caller adds all subcommands.
      *
-     * @return whether it has added only one
+     * @return whether only one subcommand was added
      */
     public static boolean addNamed(CommandLine command, List<String> words) {
         if (!(command.getCommand() instanceof Group group)) {

@@ -7,13 +7,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 
-/** A table for people, with columns as wide as they need. */
+/** A text table whose columns are as wide as their contents. */
 public final class Table {
 
     private static final int GAP = 2;
     private static final int REMARK_MIN = 20;
 
-    /** What a terminal has, unless the user made it wider. */
+    /** The default width of a terminal. */
     public static final int COLUMNS = 80;
 
     private final List<List<String>> rows = new ArrayList<>();
@@ -32,34 +32,34 @@ public final class Table {
     }
 
     /**
-     * Prints it; for a terminal that is too narrow without some columns, and then in parts.
+     * Prints the table. If the terminal is too narrow, drops columns, and then splits the table.
      *
-     * @param spare those that may be missing, the least important first
+     * @param optional the headers of columns that may be dropped, the least important first
      */
-    public void print(PrintWriter out, String... spare) {
+    public void print(PrintWriter out, String... optional) {
         boolean isTerminal = Terminal.isTerminal(out);
-        print(out, isTerminal ? Terminal.columns() : Integer.MAX_VALUE, spare);
+        print(out, isTerminal ? Terminal.columns() : Integer.MAX_VALUE, optional);
     }
 
-    void print(PrintWriter out, int room, String... spare) {
-        for (String header : spare) {
-            if (width() > room) {
+    void print(PrintWriter out, int widthMax, String... optional) {
+        for (String header : optional) {
+            if (width() > widthMax) {
                 int column = rows.get(0).indexOf(header);
                 rows.forEach(row -> row.remove(column));
             }
         }
-        wrapRemarks(room);
-        if (width() > room) {
-            printInParts(out, room);
+        wrapRemarks(widthMax);
+        if (width() > widthMax) {
+            printInParts(out, widthMax);
         } else {
-            printWhole(out);
+            printUnsplit(out);
         }
     }
 
-    /** A last column without a header has remarks, which go on in further rows. */
-    private void wrapRemarks(int room) {
+    /** Wraps the last column onto additional rows, if it has no header and so contains remarks. */
+    private void wrapRemarks(int widthMax) {
         int last = rows.get(0).size() - 1;
-        int left = room - width() + widths()[last];
+        int left = widthMax - width() + widths()[last];
         if (!rows.get(0).get(last).isEmpty() || left < REMARK_MIN) {
             return;
         }
@@ -75,8 +75,8 @@ public final class Table {
         }
     }
 
-    /** Each part begins with the columns that tell the rows apart, and has at least one more. */
-    private void printInParts(PrintWriter out, int room) {
+    /** Splits the table by columns. Each part repeats the leading columns that identify a row. */
+    private void printInParts(PrintWriter out, int widthMax) {
         int columns = rows.get(0).size();
         int names = 1;
         while (names < columns - 1 && Set.copyOf(part(names, 0, 0).rows).size() < rows.size()) {
@@ -85,13 +85,13 @@ public final class Table {
         int from = names;
         do {
             int to = columns;
-            while (to > from + 1 && part(names, from, to).width() > room) {
+            while (to > from + 1 && part(names, from, to).width() > widthMax) {
                 to--;
             }
             if (from > names) {
                 out.println();
             }
-            part(names, from, to).printWhole(out);
+            part(names, from, to).printUnsplit(out);
             from = to;
         } while (from < columns);
     }
@@ -113,7 +113,7 @@ public final class Table {
         return Arrays.stream(widths).sum() + GAP * (widths.length - 1);
     }
 
-    private void printWhole(PrintWriter out) {
+    private void printUnsplit(PrintWriter out) {
         int[] widths = widths();
         for (List<String> row : rows) {
             StringBuilder line = new StringBuilder();

@@ -3,12 +3,12 @@ package io.quorate.cli.command;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The word by which the user calls this command, such as {@code ./quorate}. */
+/** The name under which the user has invoked this program, such as {@code ./quorate}. */
 public final class TypedName {
 
     private static final String NAME = "quorate";
 
-    /** The command in a sentence or an example; a cluster may have the same name. */
+    /** Matches {@code quorate} only before a subcommand, since a cluster may have this name too. */
     private static final Pattern CALL =
             Pattern.compile(
                     "(?<![\\w./-])quorate (?=(bench|cluster|completion|compare|config|demo|down|help"
@@ -16,12 +16,12 @@ public final class TypedName {
 
     private TypedName() {}
 
-    /** Set by the script, which knows its own name. */
+    /** The name, which the launcher script passes in a system property. */
     public static String get() {
         return System.getProperty("quorate.command", NAME);
     }
 
-    /** A text in which the user can copy each command as it stands. */
+    /** Rewrites the commands in a text to use this name, so that they can be copied. */
     public static String in(String text) {
         return get().equals(NAME)
                 ? text

@@ -3,7 +3,7 @@ package io.quorate.cli.command;
 import java.util.Map;
 import java.util.Optional;
 
-/** Environment variables that replace options. */
+/** Reads the environment variables that provide defaults for options. */
 public final class Variables {
 
     private Variables() {}
@@ -11,7 +11,7 @@ public final class Variables {
     /**
      * The value of a variable, if it is set.
      *
-     * @throws UsageException if it is set but empty: it was to name something
+     * @throws UsageException if it is set but blank, which is probably a mistake in a script
      */
     public static Optional<String> value(Map<String, String> environment, String name) {
         Optional<String> value = Optional.ofNullable(environment.get(name));

@@ -1,7 +1,4 @@
-/**
- * The common parts of all commands: the addresses of servers, and how a command runs, ends and
- * prints.
- */
+/** What all commands share: base classes, connecting to a cluster, output, and error reporting. */
 @NullMarked
 package io.quorate.cli.command;
 

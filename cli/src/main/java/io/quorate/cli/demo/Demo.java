@@ -46,21 +46,21 @@ final class Demo {
     }
 
     /**
-     * Runs it.
+     * Runs the demo.
      *
-     * @throws IllegalArgumentException if the options make no sense
-     * @throws IllegalStateException if the cluster gets no leader, or does not settle, or the load
-     *     itself fails
+     * @throws IllegalArgumentException if the options are invalid
+     * @throws IllegalStateException if no leader is elected, the replicas do not converge, or the
+     *     load itself fails
      */
     DemoReport run() throws IOException, InterruptedException {
         Workload workload = Workload.all().named(options.workload);
         try (DemoCluster cluster = DemoCluster.of(options);
                 KvClient client = client(cluster)) {
             start(cluster);
-            tellLeader(cluster);
-            noteEpoch(cluster);
+            logLeader(cluster);
+            recordEpoch(cluster);
             Load load = workload.load(options.ops, options.seed);
-            // So that the leader dies while there is still something to write.
+            // Holds back the last operations, so that the leader is killed under load.
             CountDownLatch mayFinish = new CountDownLatch(options.killLeader ? 1 : 0);
             Thread loader = new Thread(() -> run(load, client, mayFinish), "demo-load");
             loader.start();
@@ -75,11 +75,10 @@ final class Demo {
                 throw new IllegalStateException("the load failed: " + failed.getMessage(), failed);
             }
             operations.end(load.tally().ackedCount(), options.ops);
-            noteEpoch(cluster);
+            recordEpoch(cluster);
             long leaderChanges = Math.max(0, epochsSeen.size() - 1);
-            log("waiting until all replicas have applied the same");
-            List<StatusReply> statuses =
-                    await("all replicas to apply the same", () -> settled(cluster));
+            log("waiting until all replicas have applied the same position");
+            List<StatusReply> statuses = await("the replicas to converge", () -> settled(cluster));
             log("checking the outcome of " + Amount.of(options.ops, "operations"));
             Findings findings = check(cluster, load);
             return new DemoReport(
@@ -103,7 +102,7 @@ final class Demo {
         cluster.start();
     }
 
-    private void tellLeader(DemoCluster cluster) throws InterruptedException {
+    private void logLeader(DemoCluster cluster) throws InterruptedException {
         log("node " + await("a leader", cluster::leader) + " leads");
         log("watch it: http://" + cluster.page() + "/");
     }
@@ -113,7 +112,7 @@ final class Demo {
         try (DemoCluster cluster = DemoCluster.of(options)) {
             start(cluster);
             Thread.currentThread().setName("demo");
-            tellLeader(cluster);
+            logLeader(cluster);
             log("the cluster is up; Ctrl-C ends it. In another terminal, try:");
             String endpoints =
                     (options.protocol.equals(KvClientConfig.DEFAULT_PROTOCOL)
@@ -147,23 +146,23 @@ final class Demo {
     private void watch(DemoCluster cluster, Load load, Thread loader, CountDownLatch mayFinish)
             throws InterruptedException {
         boolean toKill = options.killLeader;
-        long lastTold = System.nanoTime();
+        long lastShown = System.nanoTime();
         while (loader.isAlive()) {
-            noteEpoch(cluster);
+            recordEpoch(cluster);
             if (toKill && load.tally().startedCount() >= options.ops / 2) {
                 toKill = false;
                 killAndRestart(cluster, load, mayFinish);
             }
-            if (System.nanoTime() - lastTold > 500_000_000L) {
-                lastTold = System.nanoTime();
+            if (System.nanoTime() - lastShown > 500_000_000L) {
+                lastShown = System.nanoTime();
                 operations.update(load.tally().ackedCount(), options.ops, "");
             }
             Thread.sleep(POLL_MILLIS);
         }
     }
 
-    /** Epochs grow by steps of each engine's own, so they are counted, not subtracted. */
-    private void noteEpoch(DemoCluster cluster) {
+    /** Records the leader's epoch. Epochs are counted, since they need not be consecutive. */
+    private void recordEpoch(DemoCluster cluster) {
         cluster.epochOfLeader().ifPresent(epochsSeen::add);
     }
 

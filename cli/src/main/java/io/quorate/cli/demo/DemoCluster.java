@@ -38,7 +38,7 @@ final class DemoCluster implements AutoCloseable {
     /**
      * Writes a config, and reads it as a server would.
      *
-     * @throws IllegalArgumentException if the options make no sense; the message says why
+     * @throws IllegalArgumentException if the options are invalid
      */
     static DemoCluster of(DemoOptions options) throws IOException {
         Path directory = Files.createTempDirectory("quorate-demo-");
@@ -69,7 +69,7 @@ final class DemoCluster implements AutoCloseable {
         String toml = local.toml(directory, true) + (options.tls ? tls(options) : "");
         List<String> sets = new ArrayList<>(options.sets);
         if (options.killLeader) {
-            // The others would warn of the loss that the demo itself causes, and tells.
+            // The other nodes would log warnings about the kill, which the demo reports itself.
             sets.add(0, "log.level=error");
         }
         Config config = LocalClusterConfig.read(directory.resolve("quorate.toml"), toml, sets);
@@ -77,7 +77,7 @@ final class DemoCluster implements AutoCloseable {
         Logging.apply(LogConfig.of(config));
     }
 
-    /** Makes the certificates, and returns the lines of the config that name them. */
+    /** Creates the certificates, and returns the lines of the config that name them. */
     private String tls(DemoOptions options) throws IOException {
         if (!NodeCertificates.isSupportedBy(options.transport)) {
             throw new IllegalArgumentException(
@@ -125,7 +125,7 @@ final class DemoCluster implements AutoCloseable {
                 .max();
     }
 
-    /** Where the replicas serve clients over the protocol that was asked for. */
+    /** The client addresses of the replicas, for the chosen protocol. */
     List<String> clientAddresses() {
         List<String> addresses = new ArrayList<>();
         configs.values()
@@ -133,7 +133,7 @@ final class DemoCluster implements AutoCloseable {
         return addresses;
     }
 
-    /** Where a node shows the cluster to people. */
+    /** The HTTP address of the first node's status page. */
     String page() {
         return configs.firstEntry().getValue().httpAddress();
     }

@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
         name = "demo",
         description = {
             "Starts replicas in one process, puts a load on them, and checks the outcome.",
-            "Ends with 0 only if every promise was kept and all replicas agree."
+            "Exit code 0 only if the workload's check passes and all replicas agree."
         },
         footer = {
             "  quorate demo",

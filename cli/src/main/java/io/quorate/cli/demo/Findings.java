@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The findings of a load about its own operations.
+ * The result of checking a {@link Load}.
  *
- * @param figures numbers by name, in the order of their display; names are like {@code wordsInARow}
- * @param violations each promise that was broken, as a sentence; empty if none was
+ * @param figures numbers by their camel-case names, in the order in which they are shown
+ * @param violations a sentence for each violated guarantee; empty if the check has passed
  */
 public record Findings(Map<String, Long> figures, List<String> violations) {
 

@@ -4,13 +4,13 @@ import io.quorate.kv.client.KvClient;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 
-/** Operations of clients, with a record of how each ended. Used once. */
+/** One run of a {@link Workload}: it executes the operations and records their outcomes. */
 public interface Load {
 
     /**
-     * Runs all operations, and returns when each has ended.
+     * Runs all operations, and returns when each has completed or failed.
      *
-     * @param mayFinish a latch to wait for before the last quarter
+     * @param mayFinish a latch to wait for before the last quarter of the operations
      */
     void run(KvClient client, CountDownLatch mayFinish) throws InterruptedException;
 
@@ -18,9 +18,9 @@ public interface Load {
     Tally tally();
 
     /**
-     * Checks the outcome of the operations. To be called after {@link #run}.
+     * Checks the outcome of the operations, after {@link #run}.
      *
-     * @param replicas a client of each replica alone; all have applied the same
+     * @param replicas a client for each replica; all replicas have applied the same position
      */
     Findings check(List<KvClient> replicas);
 }

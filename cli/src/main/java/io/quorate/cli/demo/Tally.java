@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 
-/** How many operations have ended, and how. Can be used by many threads. */
+/** Counts the operations of a load by outcome, and records their latency. Thread-safe. */
 public final class Tally {
 
     private final AtomicInteger started = new AtomicInteger();
@@ -17,22 +17,18 @@ public final class Tally {
     private volatile long nanos;
     private volatile String lastFailure = "";
 
-    /** An operation has been begun. */
+    /** Counts an operation that has been sent. */
     public void started() {
         started.incrementAndGet();
     }
 
-    /**
-     * An operation was acknowledged.
-     *
-     * @param beganNanos when it began, by {@link System#nanoTime}
-     */
+    /** Counts an acknowledged operation, which was sent at this {@link System#nanoTime}. */
     public void acked(long beganNanos) {
         time(beganNanos);
         acked.incrementAndGet();
     }
 
-    /** An operation failed; it may have had an effect all the same. */
+    /** Counts a failed operation, either as refused or as having an unknown outcome. */
     public void failed(long beganNanos, Throwable failure) {
         time(beganNanos);
         Throwable cause = CommandRunner.cause(failure);
@@ -44,7 +40,7 @@ public final class Tally {
         micros.recordValue(Math.max(1, (System.nanoTime() - beganNanos) / 1000));
     }
 
-    /** All operations have ended. */
+    /** Records the duration of the entire load, once all operations have completed. */
     public void finished(long beganNanos) {
         nanos = System.nanoTime() - beganNanos;
     }
@@ -65,7 +61,7 @@ public final class Tally {
         return refused.get();
     }
 
-    /** The last error that an operation ended with; empty if none did. */
+    /** The message of the last failed operation; empty if none has failed. */
     String lastFailure() {
         return lastFailure;
     }

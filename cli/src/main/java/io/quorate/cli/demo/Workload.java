@@ -5,16 +5,16 @@ import io.quorate.api.Providers;
 import java.util.ServiceLoader;
 
 /**
- * A kind of load that clients put on a cluster, and a check that the cluster kept its promises.
+ * A kind of client load for {@code quorate demo}, with a check of the guarantees that it tests.
  * Found by {@link ServiceLoader}.
  */
 public interface Workload extends Provider {
 
-    /** The property that a good run has shown, as half a sentence for people. */
+    /** The guarantee that a successful run has shown, as a clause for the final report. */
     String promise();
 
     /**
-     * A load of this kind.
+     * Creates a run of this workload.
      *
      * @param ops how many operations
      * @param seed the seed of keys and values

@@ -20,7 +20,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
-/** Writes, a bounded number at a time; the check looks for each on every replica. */
+/** Puts distinct keys with bounded concurrency, then checks each key on every replica. */
 final class WritesLoad implements Load {
 
     private static final int OUTSTANDING = 64;
@@ -67,7 +67,7 @@ final class WritesLoad implements Load {
             client.put(KvStore.DEFAULT_COLUMN_FAMILY, key(op), value(op))
                     .whenComplete(
                             (version, failure) -> {
-                                ended(current, sent, failure);
+                                onCompleted(current, sent, failure);
                                 outstanding.release();
                             });
             tally.started();
@@ -76,7 +76,7 @@ final class WritesLoad implements Load {
         tally.finished(begin);
     }
 
-    private void ended(int op, long sent, @Nullable Throwable failure) {
+    private void onCompleted(int op, long sent, @Nullable Throwable failure) {
         if (failure == null) {
             mark(acked, op);
             tally.acked(sent);

@@ -1,6 +1,6 @@
 package io.quorate.cli.demo;
 
-/** Writes, each to a different key. */
+/** The default workload: each operation puts a different key, and none may be lost. */
 public final class WritesWorkload implements Workload {
 
     @Override
@@ -10,7 +10,7 @@ public final class WritesWorkload implements Workload {
 
     @Override
     public String description() {
-        return "puts of keys of their own: none is lost";
+        return "puts of distinct keys: none is lost";
     }
 
     @Override

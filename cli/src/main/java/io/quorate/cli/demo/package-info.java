@@ -1,6 +1,4 @@
-/**
- * The demo: a cluster in one process, a load on it, a killed leader, and a check of the outcome.
- */
+/** {@code quorate demo}: runs a cluster in one process under load, and checks the outcome. */
 @NullMarked
 package io.quorate.cli.demo;
 

@@ -16,14 +16,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
- * Writes entries in their order, many in a transaction. One transaction is on its way while the
+ * Writes entries in order, in batches of one transaction each. One batch is in flight while the
  * next is filled.
  */
 final class BatchWriter implements AutoCloseable {
 
     private static final int ENTRIES_MAX = 1_000;
 
-    /** A larger entry goes alone. */
+    /** The size limit of a batch. A larger entry gets a batch of its own. */
     private static final long BYTES_MAX = 64 << 10;
 
     private final KvClient client;
@@ -34,7 +34,7 @@ final class BatchWriter implements AutoCloseable {
     private CompletableFuture<Long> sent = CompletableFuture.completedFuture(0L);
     private long count;
 
-    /** How many of them are sent, and how many are done for sure. */
+    /** The number of entries that have been sent, including the batch in flight. */
     private long sentCount;
 
     private long written;
@@ -45,7 +45,7 @@ final class BatchWriter implements AutoCloseable {
         this.families = new TreeSet<>(client.columnFamilies(ReadMode.LINEARIZABLE).join());
     }
 
-    /** Adds an entry, and waits while too much is on its way. */
+    /** Adds an entry. If the batch is full, waits for the batch in flight first. */
     void add(EntryLine entry) {
         if (families.add(entry.family())) {
             create(entry.family());
@@ -64,7 +64,7 @@ final class BatchWriter implements AutoCloseable {
         try {
             client.write(new KvOperation.CreateColumnFamily(family)).join();
         } catch (CompletionException e) {
-            throw written == 0 ? e : partly(e);
+            throw written == 0 ? e : partiallyDone(e);
         }
     }
 
@@ -72,7 +72,7 @@ final class BatchWriter implements AutoCloseable {
         try {
             sent.join();
         } catch (CompletionException e) {
-            throw written == 0 ? e : partly(e);
+            throw written == 0 ? e : partiallyDone(e);
         }
         written = sentCount;
     }
@@ -87,14 +87,14 @@ final class BatchWriter implements AutoCloseable {
         }
     }
 
-    /** Returns when all is written, with the number of entries. */
+    /** Sends the last batch, waits for it, and returns the total number of entries. */
     long end() {
         send();
         send();
         return count;
     }
 
-    private OutcomeUnknownException partly(CompletionException failure) {
+    private OutcomeUnknownException partiallyDone(CompletionException failure) {
         return new OutcomeUnknownException(
                 "about " + written + " entries are written: " + CommandRunner.message(failure));
     }

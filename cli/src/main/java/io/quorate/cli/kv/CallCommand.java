@@ -45,8 +45,8 @@ final class CallCommand extends KvCommand {
         ProgramCall call = new ProgramCall(program, arguments.stream().map(kv::bytes).toList());
         Bytes reply =
                 readOnly
-                        ? kv.ask(client -> client.query(call, ReadMode.LINEARIZABLE).join())
-                        : kv.change(client -> client.call(call).join());
+                        ? kv.request(client -> client.query(call, ReadMode.LINEARIZABLE).join())
+                        : kv.write(client -> client.call(call).join());
         if (kv.json()) {
             kv.print(kv.put(new Json(), "reply", reply));
         } else {

@@ -5,7 +5,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/** Interrupts the thread that created it when the output has no reader any more. */
+/** Interrupts the thread that created it when the reader of the output pipe has exited. */
 final class ClosedPipeWatcher implements AutoCloseable {
 
     private static final long EVERY_MILLIS = 500;
@@ -14,11 +14,7 @@ final class ClosedPipeWatcher implements AutoCloseable {
 
     private ClosedPipeWatcher() {}
 
-    /**
-     * Begins to watch.
-     *
-     * @param hasReader whether the output may still have a reader
-     */
+    /** Starts polling {@code hasReader} on a background thread. */
     static ClosedPipeWatcher of(BooleanSupplier hasReader) {
         ClosedPipeWatcher watch = new ClosedPipeWatcher();
         Thread worker = Thread.currentThread();

@@ -13,10 +13,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "commit",
         description = {
-            "Commits a whole transaction or nothing; exit code 3 if a key that it read was"
-                    + " written since.",
+            "Commits a transaction atomically; exit code 3 if a key that it read was "
+                    + "written since.",
             "",
-            "FILE has one of these on each line, in any order but for the changes:",
+            "FILE has one of these on each line. Writes are applied in their order:",
             "  read-version N                   the version at which the reads were made",
             "  read KEY                         depends on this key",
             "  read-range BEGIN [END]           depends on the keys from BEGIN up to END",
@@ -44,7 +44,7 @@ final class CommitCommand extends KvCommand {
             throw new UsageException("a transaction has begun; 'commit' alone ends it");
         }
         CommitPrinter printer = new CommitPrinter(kv.json(), kv.out(), kv.err());
-        return printer.run(() -> kv.change(client -> commit(client, transaction)));
+        return printer.run(() -> kv.write(client -> commit(client, transaction)));
     }
 
     private static Committed<Boolean> commit(KvClient client, Transaction transaction) {

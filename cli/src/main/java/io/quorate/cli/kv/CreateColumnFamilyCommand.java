@@ -7,7 +7,7 @@ import picocli.CommandLine.Parameters;
 /** {@code quorate kv create-cf}. */
 @Command(
         name = "create-cf",
-        description = "Makes a column family.",
+        description = "Creates a column family.",
         footer = "  quorate kv create-cf users")
 final class CreateColumnFamilyCommand extends KvCommand {
 

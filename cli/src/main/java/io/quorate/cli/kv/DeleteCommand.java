@@ -7,7 +7,7 @@ import picocli.CommandLine.Parameters;
 /** {@code quorate kv delete}. */
 @Command(
         name = "delete",
-        description = "Removes a key, whether it is there or not.",
+        description = "Removes a key, whether or not it exists.",
         footer = "  quorate kv delete greeting")
 final class DeleteCommand extends KvCommand {
 

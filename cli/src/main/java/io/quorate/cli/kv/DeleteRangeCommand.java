@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Removes the keys from BEGIN (included) to END (excluded), all at once; no more than"
                     + " 10,000, or any number with --in-parts. Without END, to the last key.",
-            "Neither may be empty, as a variable that is not set would be."
+            "Neither may be empty, so that an unset shell variable deletes nothing."
         },
         footer = {
             "  quorate kv delete-range user-a user-b",
@@ -42,23 +42,19 @@ final class DeleteRangeCommand extends KvCommand {
 
     @Option(
             names = "--in-parts",
-            description = "Removes 10,000 keys after the others, and so not all at once.")
+            description = "Deletes in batches of up to 10,000 keys, and so not atomically.")
     private boolean inParts;
 
-    /**
-     * Checks that a word of a range to delete is not empty.
-     *
-     * @throws UsageException if it is
-     */
+    /** Rejects an empty bound, since an unset shell variable could otherwise delete all keys. */
     static void requireKey(String word) {
         if (word.isEmpty()) {
             throw new UsageException(
-                    "an empty word is no key of a range to delete; leave out END for the last key,"
-                            + " and use 'quorate kv delete-range --all' for all keys");
+                    "an empty argument is not a valid bound of a range to delete; leave out END"
+                            + " for the last key, and use 'quorate kv delete-range --all' for all keys");
         }
     }
 
-    /** Where the range begins; empty with {@code --all}. */
+    /** The first key of the range; empty with {@code --all}. */
     private String begin() {
         if (all == (begin != null)) {
             throw new UsageException("name the first key to delete, or --all");
@@ -77,15 +73,15 @@ final class DeleteRangeCommand extends KvCommand {
         Optional<KvTransaction> transaction = kv.transaction();
         if (transaction.isPresent()) {
             if (inParts) {
-                throw new UsageException("a transaction is done at once, not --in-parts");
+                throw new UsageException("--in-parts is not possible in a transaction");
             }
             transaction.get().deleteRange(range.columnFamily(), range.key(), range.end());
             return ExitCode.DONE;
         }
         long version =
                 inParts
-                        ? kv.changeInParts(client -> new DeletionInParts(client, range).run())
-                        : kv.change(client -> remove(client, range));
+                        ? kv.writeInParts(client -> new DeletionInParts(client, range).run())
+                        : kv.write(client -> remove(client, range));
         return SingleWrite.done(kv, version);
     }
 

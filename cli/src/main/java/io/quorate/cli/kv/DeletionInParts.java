@@ -17,39 +17,39 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 
-/** Removes any number of keys, in transactions of limited size. */
+/** Deletes a key range of any size, in several transactions. */
 record DeletionInParts(KvClient client, Mutation.DeleteRange range) {
 
-    /** Removes them all, and returns the version of the last part. */
+    /** Deletes the range, and returns the version of the last transaction. */
     long run() {
         Bytes from = range.key();
-        int most = KvLimits.CLEARED_KEYS_MAX;
+        int keysMax = KvLimits.CLEARED_KEYS_MAX;
         while (true) {
             try {
-                Optional<Bytes> end = endOfPart(from, most);
+                Optional<Bytes> end = endOfPart(from, keysMax);
                 long version = client.deleteRange(range.columnFamily(), from, end).join();
                 if (end.equals(range.end())) {
                     return version;
                 }
                 from = end.orElseThrow();
             } catch (CompletionException e) {
-                if (!isTooLarge(e) || most == 1) {
-                    throw from.equals(range.key()) ? e : partly(e);
+                if (!isTooLarge(e) || keysMax == 1) {
+                    throw from.equals(range.key()) ? e : partiallyDone(e);
                 }
                 // The values are large, or other clients have written more keys in the meantime.
-                most /= 2;
+                keysMax /= 2;
             }
         }
     }
 
-    private static OutcomeUnknownException partly(CompletionException failure) {
+    private static OutcomeUnknownException partiallyDone(CompletionException failure) {
         return new OutcomeUnknownException(
                 "some keys are removed; repeat it for the rest: " + CommandRunner.message(failure));
     }
 
-    private Optional<Bytes> endOfPart(Bytes from, int most) {
+    private Optional<Bytes> endOfPart(Bytes from, int keysMax) {
         RangeQuery query =
-                new RangeQuery(range.columnFamily(), from, range.end(), most, false, true);
+                new RangeQuery(range.columnFamily(), from, range.end(), keysMax, false, true);
         RangeResult part = client.range(query, ReadMode.LINEARIZABLE).join();
         List<KvEntry> entries = part.entries();
         return part.hasMore()

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An entry as a line of JSON, as {@code quorate kv export} writes it. The fields are {@code key}
- * and {@code value}; {@code keyHex} or {@code valueHex} for bytes that are no text; and {@code cf}
- * for any other column family than the default one.
+ * and {@code value}; {@code keyHex} or {@code valueHex} for bytes that are not valid UTF-8; and
+ * {@code cf} unless it is the default column family.
  */
 record EntryLine(String family, Bytes key, Bytes value) {
 
@@ -51,9 +51,9 @@ record EntryLine(String family, Bytes key, Bytes value) {
     }
 
     /**
-     * Reads a line. Unknown fields are ignored.
+     * Parses a line. Unknown fields are ignored.
      *
-     * @throws UsageException if it is no such object, or has no key or value
+     * @throws UsageException if it is not a JSON object with a key and a value
      */
     static EntryLine parse(String line) {
         Map<String, String> fields = new HashMap<>();
@@ -73,7 +73,7 @@ record EntryLine(String family, Bytes key, Bytes value) {
                 throw new UsageException("more than one JSON object is in the line");
             }
         } catch (MalformedJsonException | EOFException | IllegalStateException e) {
-            throw new UsageException("the line is no JSON object with key and value");
+            throw new UsageException("the line is not a JSON object with key and value");
         } catch (IOException e) {
             throw new IllegalStateException("a string cannot be read", e);
         }
@@ -87,7 +87,7 @@ record EntryLine(String family, Bytes key, Bytes value) {
         @Nullable String text = fields.get(name);
         @Nullable String hex = fields.get(name + HEX);
         if (text != null && !StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
-            throw new UsageException("half a letter, a lone surrogate, is in the " + name);
+            throw new UsageException("an unpaired surrogate is in the " + name);
         }
         if (text != null) {
             return Bytes.utf8(text);

@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 /** Reads the entries of a range and prints them. */
 final class EntryPrinter {
 
-    /** The number of entries between two checks whether the output still has a reader. */
+    /** How many entries are printed between two checks for a closed output. */
     private static final int CHECKED_ENTRIES = 1_000;
 
     private static final int CALL_ENTRIES_MAX = 1_000;
@@ -34,7 +34,7 @@ final class EntryPrinter {
         this.keysOnly = keysOnly;
     }
 
-    /** Prints the entries that the query finds, within the transaction that a shell has open. */
+    /** Runs a range query and prints its entries. Uses the shell's transaction, if one is open. */
     static int run(
             KvCommandGroup kv, SnapshotVersionOption version, Supplier<RangeQuery> makeQuery) {
         OptionalLong at = version.get();
@@ -47,7 +47,7 @@ final class EntryPrinter {
             printer.print(result.entries(), result::hasMore);
             return ExitCode.DONE;
         }
-        return kv.ask(client -> printer.print(client, query, at));
+        return kv.request(client -> printer.print(client, query, at));
     }
 
     /** A query for all entries whose keys start with a prefix. */
@@ -56,13 +56,13 @@ final class EntryPrinter {
                 family, prefix, RangeQuery.afterPrefix(prefix), Integer.MAX_VALUE, false, false);
     }
 
-    /** Tries one call first: the stream of a scan would take most of a short command's time. */
+    /** Uses a single call if the result fits, since opening a scan's stream takes longer. */
     private int print(KvClient client, RangeQuery query, OptionalLong at) {
         RangeResult first = client.range(beginning(query), at, ReadMode.LINEARIZABLE).join();
         if (!first.hasMore() || first.entries().size() == query.limit()) {
             print(first.entries(), first::hasMore);
         } else {
-            // From the first key again, so that all entries are of one version.
+            // Scan from the first key again, so that all entries are from one version.
             try (KvScan scan = client.scan(query, at, ReadMode.LINEARIZABLE)) {
                 print(scan, scan::hasMore);
             }
@@ -98,26 +98,26 @@ final class EntryPrinter {
         if (hasMore.getAsBoolean()) {
             kv.err()
                     .println(
-                            "there is more: raise --limit, or go on with 'range' from the last key");
+                            "there is more: raise --limit, or continue with 'range' from the last key");
         }
     }
 
     private void printJson(Iterable<KvEntry> entries, BooleanSupplier hasMore) {
         PrintWriter out = kv.out();
-        // If this fails, the failure is all that is printed.
+        // Fetch the first entry before printing, so that a failure leaves no partial JSON.
         Iterator<KvEntry> each = entries.iterator();
-        boolean isThere = each.hasNext();
+        boolean hasNext = each.hasNext();
         out.print("{\"entries\":[");
         String separator = "";
         long printed = 0;
-        while (isThere) {
+        while (hasNext) {
             KvEntry entry = each.next();
             Json object = kv.put(new Json(), "key", entry.key());
             out.print(separator);
             out.print(keysOnly ? object : kv.put(object, "value", entry.value()));
             separator = ",";
             printed++;
-            isThere = each.hasNext();
+            hasNext = each.hasNext();
             if (printed % CHECKED_ENTRIES == 0) {
                 kv.requireOutput();
             }

@@ -29,7 +29,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Writes keys and values as text, a JSON object on each line, for 'quorate kv import'"
                     + " and other programs.",
-            "All are as of one version. Without --cf, those of every column family. Deadlines and the tables of programs are left out; a backup has them."
+            "All are read at one version. Without --cf, it exports every column family."
+                    + " Deadlines and the tables of programs are left out; a backup has them."
         },
         footer = {
             "  quorate kv export all.jsonl",
@@ -37,7 +38,7 @@ import picocli.CommandLine.Parameters;
         })
 final class ExportCommand extends KvCommand {
 
-    /** The number of entries between two checks whether the output still has a reader. */
+    /** How many entries are written between two checks for a closed output. */
     private static final int CHECKED_ENTRIES = 1_000;
 
     @Parameters(
@@ -46,7 +47,7 @@ final class ExportCommand extends KvCommand {
             description = "The new file (default: standard output).")
     private @Nullable Path file;
 
-    @Option(names = "--prefix", paramLabel = "PREFIX", description = "Only keys that start so.")
+    @Option(names = "--prefix", paramLabel = "PREFIX", description = "Only keys with this prefix.")
     private String prefix = "";
 
     @Mixin private SnapshotVersionOption version = new SnapshotVersionOption();
@@ -58,7 +59,7 @@ final class ExportCommand extends KvCommand {
         OptionalLong at = version.get();
         ProgressLine progress = new ProgressLine(kv.err(), "entries");
         if (file == null) {
-            kv.ask(client -> write(client, at, kv.out(), progress));
+            kv.request(client -> write(client, at, kv.out(), progress));
         } else {
             writeTo(file, at, progress);
         }
@@ -72,7 +73,7 @@ final class ExportCommand extends KvCommand {
     private void writeTo(Path file, OptionalLong at, ProgressLine progress) throws IOException {
         try (StagedFile staged = new StagedFile(file)) {
             PrintWriter out = new PrintWriter(staged.out(), false, StandardCharsets.UTF_8);
-            kv.ask(client -> write(client, at, out, progress));
+            kv.request(client -> write(client, at, out, progress));
             staged.publish();
         }
     }

@@ -60,7 +60,7 @@ final class FaultCommand extends KvCommand {
     @Override
     public Integer call() {
         Fault fault = UsageException.ifInvalid(this::fault);
-        int node = kv.ask(client -> client.setFault(fault).join());
+        int node = kv.request(client -> client.setFault(fault).join());
         boolean ends = probability == 0 || seconds == 0;
         kv.print(
                 new Json().put("node", node).put("feigns", !ends).put("simulates", !ends),

@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "get",
         description = {
-            "Shows the value of a key; exit code 1 if it is not there.",
+            "Shows the value of a key; exit code 1 if it does not exist.",
             "Several keys, or those that start with a prefix, are shown with their values, a line"
                     + " each, as of one version."
         },
@@ -89,7 +89,7 @@ final class GetCommand extends KvCommand {
                 .orElseGet(() -> object.put("value", null));
     }
 
-    /** The values of all keys, as of one version. */
+    /** Reads the values of all keys at one version. */
     private List<Optional<Bytes>> values() {
         OptionalLong given = version.get();
         List<Bytes> asked = keys.stream().map(kv::bytes).toList();
@@ -100,7 +100,7 @@ final class GetCommand extends KvCommand {
                     .map(key -> transaction.get().get(kv.columnFamily(), key).join())
                     .toList();
         }
-        return kv.ask(
+        return kv.request(
                 client -> {
                     OptionalLong at = given.isPresent() || asked.size() == 1 ? given : now(client);
                     List<CompletableFuture<Optional<Bytes>>> values =

@@ -20,15 +20,15 @@ import picocli.CommandLine.Command;
 @Command(
         name = "health",
         description =
-                "Shows the health of the cluster, and who of its members is up; exit code 1 if"
-                        + " it does not serve.",
+                "Shows the health of the cluster, and which members are up; exit code 1 if "
+                        + "it does not serve.",
         footer = "  quorate kv health --json")
 final class HealthCommand extends KvCommand {
 
     private static final Set<String> LEADERLESS =
             Set.of(KvErrorCode.NOT_LEADER, KvErrorCode.NO_QUORUM);
 
-    /** Without a majority there is no leader to ask, which is an answer too. */
+    /** Requests the health from the leader. If there is no leader, the cluster is unhealthy. */
     private static ClusterHealthReply health(KvClient client) {
         try {
             return client.clusterHealth().join();
@@ -43,8 +43,9 @@ final class HealthCommand extends KvCommand {
 
     @Override
     public Integer call() {
-        ClusterHealthReply reply = kv.ask(HealthCommand::health);
-        // The leader hears who is up; what else keeps a node from its work, each tells itself.
+        ClusterHealthReply reply = kv.request(HealthCommand::health);
+        // The leader only knows which nodes are up. Other problems, such as a full disk, are in
+        // each node's own status.
         ClusterVerdict verdict = NodeReplies.ask(kv.config(), false).verdict();
         String health = verdict.state().health();
         if (kv.json()) {

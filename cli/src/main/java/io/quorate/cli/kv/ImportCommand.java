@@ -23,10 +23,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "import",
         description = {
-            "Sets keys to the values of a text, as 'quorate kv export' writes it.",
-            "Other keys stay as they are, and missing column families are made. If it ends with an"
-                    + " error, what stands before the line that it names may have been done: mend"
-                    + " that, and repeat it."
+            "Writes the entries of a file that 'quorate kv export' has written.",
+            "Other keys stay as they are, and missing column families are created. "
+                    + "After an error, the lines before the reported one may have been imported: "
+                    + "correct the line, and repeat the import."
         },
         footer = {
             "  quorate kv import all.jsonl",
@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
         })
 final class ImportCommand extends KvCommand {
 
-    @Parameters(paramLabel = "FILE", arity = "0..1", description = "The file with the text.")
+    @Parameters(paramLabel = "FILE", arity = "0..1", description = "The file to import.")
     private @Nullable Path file;
 
     @Option(names = "--stdin", description = "Reads standard input in place of a file.")
@@ -67,15 +67,15 @@ final class ImportCommand extends KvCommand {
     }
 
     /**
-     * Imports all lines.
+     * Imports all lines, and returns the number of entries.
      *
-     * @param position how much of them was read, as a part of {@code all}
+     * @param position the progress so far, in the same unit as the total {@code all}
      */
     private long read(InputStream in, String name, LongSupplier position, long all) {
         String unit = all == ProgressLine.UNKNOWN ? "lines" : "bytes";
         ProgressLine progress = new ProgressLine(kv.err(), unit);
         Runnable onEntry = () -> progress.update(position.getAsLong(), all, "");
-        long count = kv.changeInParts(client -> write(client, in, name, onEntry));
+        long count = kv.writeInParts(client -> write(client, in, name, onEntry));
         progress.end(position.getAsLong(), all);
         if (count == 0) {
             throw new UsageException(name + " has no entries: did the export fail?");

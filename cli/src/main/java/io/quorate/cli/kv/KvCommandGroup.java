@@ -27,15 +27,15 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.ScopeType;
 
-/** {@code quorate kv}: the options that its commands have in common. */
+/** {@code quorate kv}: the options, the connection and the output that its subcommands share. */
 @Command(
         name = "kv",
         description = {
             "Reads and writes keys of a running server.",
-            "Keys and values are taken as typed. A key that looks like an option stands behind --,"
-                    + " as in 'quorate kv get -- --help'.",
-            "A terminal shows what is not visible text in quotation marks, with the escapes of"
-                    + " 'quorate kv commit'; a file or pipe gets the very bytes."
+            "Keys and values are taken as typed. Put a key that looks like an option "
+                    + "after --, as in 'quorate kv get -- --help'.",
+            "On a terminal, unprintable data is quoted with the escapes of 'quorate kv "
+                    + "commit'; a file or pipe gets the raw bytes."
         },
         footer = {
             "  quorate kv put greeting hello",
@@ -67,22 +67,18 @@ public final class KvCommandGroup extends BaseCommand implements Subcommands.Gro
             names = "--json",
             scope = ScopeType.INHERIT,
             description =
-                    "Prints one JSON object. A key or value that is no text is null there, and its"
-                            + " digits are in keyHex or valueHex.")
+                    "Prints one JSON object. A binary key or value is null there, and is given "
+                            + "in keyHex or valueHex instead.")
     boolean json;
 
-    /** The shell that a line was typed into; null on the command line. */
+    /** The shell that runs this command as one of its lines; null on the command line. */
     private final @Nullable Shell shell;
 
     KvCommandGroup() {
         this.shell = null;
     }
 
-    /**
-     * For one line of a shell.
-     *
-     * @param settings the options that the shell was opened with
-     */
+    /** Creates the group for one line of a shell, with the options that opened the shell. */
     KvCommandGroup(KvCommandGroup settings, Shell shell) {
         this.shell = shell;
         this.endpoints = settings.endpoints.forShellLine();
@@ -91,8 +87,8 @@ public final class KvCommandGroup extends BaseCommand implements Subcommands.Gro
         this.json = settings.json;
     }
 
-    /** The connection of a shell, which may change something. */
-    KvClient connectToChange() {
+    /** Opens the connection of a shell. Checks the cluster's name, since the shell may write. */
+    KvClient connectShell() {
         KvClient client = endpoints.connect();
         try {
             endpoints.limitEachCall();
@@ -104,8 +100,8 @@ public final class KvCommandGroup extends BaseCommand implements Subcommands.Gro
         }
     }
 
-    /** Runs a line of a shell within one timeout; between lines, completion makes calls. */
-    int timedAsOne(IntSupplier line) {
+    /** Runs a shell line under one timeout. Between lines, each call for completion has its own. */
+    int underOneTimeout(IntSupplier line) {
         endpoints.restartTimeout();
         try {
             return line.getAsInt();
@@ -114,7 +110,7 @@ public final class KvCommandGroup extends BaseCommand implements Subcommands.Gro
         }
     }
 
-    /** How the servers are asked, also within a shell. */
+    /** The client config in effect, which in a shell is that of the shell. */
     KvClientConfig config() {
         return endpoints.effective().config();
     }
@@ -123,7 +119,7 @@ public final class KvCommandGroup extends BaseCommand implements Subcommands.Gro
         return columnFamily;
     }
 
-    /** Whether the column family was named, and is not just the default. */
+    /** Whether {@code --cf} was given. */
     boolean isFamilyGiven() {
         ParseResult parsed = spec.commandLine().getParseResult();
         while (parsed != null && !parsed.hasMatchedOption("--cf")) {
@@ -162,12 +158,12 @@ public final class KvCommandGroup extends BaseCommand implements Subcommands.Gro
         throw CommandRunner.noCommandNamed(spec);
     }
 
-    /** The transaction that a shell has open. */
+    /** The open transaction of the shell; empty if there is none, or no shell. */
     Optional<KvTransaction> transaction() {
         return shell == null ? Optional.empty() : shell.transaction();
     }
 
-    /** Refuses something that a transaction cannot do, if a shell has one open. */
+    /** Throws a {@link UsageException} about {@code what} if the shell has an open transaction. */
     void requireNoTransaction(String what) {
         if (transaction().isPresent()) {
             throw new UsageException(
@@ -175,35 +171,35 @@ public final class KvCommandGroup extends BaseCommand implements Subcommands.Gro
         }
     }
 
-    /** Makes a change, after a check that this is the right cluster. */
-    <T> T change(Function<KvClient, T> request) {
-        return ask(
+    /** Runs a write, after checking that the nodes belong to the expected cluster. */
+    <T> T write(Function<KvClient, T> calls) {
+        return request(
                 client -> {
                     if (shell == null) {
                         endpoints.requireSameCluster(client);
                     }
-                    return request.apply(client);
+                    return calls.apply(client);
                 });
     }
 
-    /** The same for a change of any size, of which each part has the whole timeout. */
-    <T> T changeInParts(Function<KvClient, T> request) {
+    /** Like {@link #write}, for a write in several calls, each of which gets the full timeout. */
+    <T> T writeInParts(Function<KvClient, T> calls) {
         endpoints.limitEachCall();
-        return change(request);
+        return write(calls);
     }
 
-    /** Asks the servers; within a shell over its connection. */
-    <T> T ask(Function<KvClient, T> question) {
+    /** Runs a request over a new connection, or over the shell's connection. */
+    <T> T request(Function<KvClient, T> calls) {
         if (shell != null) {
             if (endpoints.isGiven()) {
                 throw new UsageException(
                         "the options that name the servers are given only once, when the shell"
                                 + " is opened");
             }
-            return question.apply(shell.client());
+            return calls.apply(shell.client());
         }
         try (KvClient client = endpoints.connect()) {
-            return question.apply(client);
+            return calls.apply(client);
         }
     }
 
@@ -225,12 +221,12 @@ public final class KvCommandGroup extends BaseCommand implements Subcommands.Gro
     }
 
     /**
-     * Prints text as a line, and other bytes unchanged; a terminal gets only visible characters.
+     * Prints text as a line, and binary data unchanged. On a terminal, escapes what is invisible.
      */
     void printValue(Bytes value) {
         String text = text(value);
         if (Terminal.isTerminal(out())) {
-            // A value alone may have several lines.
+            // Newlines and tabs need no escaping in a value that is printed on its own.
             String line = text.replace('\n', ' ').replace('\t', ' ');
             print(LineTokenizer.shown(line).equals(line) ? text : LineTokenizer.shown(text));
         } else if (ByteText.isText(text)) {
@@ -250,19 +246,19 @@ public final class KvCommandGroup extends BaseCommand implements Subcommands.Gro
         print(json ? object : text);
     }
 
-    /** Prints the result of a change. */
+    /** Prints the result of a write, after {@code OK}. */
     void printDone(Json object, String result) {
         print(object, "OK, " + result);
     }
 
-    /** Ends the command if its output has no reader. */
+    /** Flushes the output, and aborts the command if it can no longer be written. */
     void requireOutput() {
         if (out().checkError()) {
             throw new OutputLostException();
         }
     }
 
-    /** The key or value of a word of the command line. */
+    /** Converts an argument to a key or value; with {@code --hex}, from hexadecimal digits. */
     Bytes bytes(String text) {
         if (!hex) {
             return Bytes.wrap(ByteText.bytes(text));
@@ -275,23 +271,23 @@ public final class KvCommandGroup extends BaseCommand implements Subcommands.Gro
         }
     }
 
-    /** A key or value as it is typed and stored. */
+    /** Converts a key or value to the form in which it is typed: the inverse of {@link #bytes}. */
     String text(Bytes bytes) {
         return hex ? bytes.toHex() : ByteText.of(bytes.toByteArray());
     }
 
-    /** A key or value as a part of a line: exact for programs, and visible for people. */
+    /** A key or value as a field in a line: escaped on a terminal, and otherwise exact. */
     String shown(Bytes bytes) {
         return Terminal.isTerminal(out()) ? LineTokenizer.shown(text(bytes)) : text(bytes);
     }
 
-    /** Whether the output may still have a reader. */
+    /** False if the output is a pipe whose reader has exited. */
     boolean hasReader() {
         return !(out() instanceof StandardOutput output) || output.hasReader();
     }
 
     /**
-     * Adds a key or value to an object: as text, or as digits in another field if it is no text.
+     * Adds a key or value to a JSON object: as text, or if binary, as the field {@code NAMEHex}.
      */
     Json put(Json object, String name, Bytes bytes) {
         String text = text(bytes);

@@ -2,7 +2,7 @@ package io.quorate.cli.kv;
 
 import picocli.CommandLine.Option;
 
-/** The largest number of entries to read, as an option. */
+/** The option {@code --limit}: the largest number of entries to read. */
 final class LimitOption {
 
     @Option(

@@ -7,8 +7,8 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * The words of a line: separated by blanks, or enclosed in quotation marks, which allow escapes
- * with a backslash.
+ * Splits a line of the shell or of a transaction file into words, and quotes words. Words are
+ * separated by white space, or enclosed in double quotes, which allow backslash escapes.
  */
 final class LineTokenizer {
 
@@ -18,7 +18,7 @@ final class LineTokenizer {
     private LineTokenizer() {}
 
     /**
-     * The words of a line, without quotation marks; none after a # that begins a word.
+     * Splits a line into unquoted words. A word that starts with # begins a comment.
      *
      * @throws UsageException if a closing quotation mark is missing
      */
@@ -93,7 +93,7 @@ final class LineTokenizer {
         };
     }
 
-    /** A word as it must be typed in a line. */
+    /** Quotes a word if that is needed to type it as one word. */
     static String quoted(String word) {
         boolean isPlain =
                 !word.isEmpty()
@@ -103,16 +103,13 @@ final class LineTokenizer {
         return isPlain ? word : enclosed(word);
     }
 
-    /**
-     * A key or value for people: unchanged, or, if some of it is invisible, in quotation marks with
-     * escapes, as it can be typed in a line.
-     */
+    /** A key or value for a terminal: quoted and escaped if it has invisible characters. */
     static String shown(String word) {
         boolean looksEnclosed = word.startsWith("\"") && word.contains("\\");
         return isVisible(word) && !looksEnclosed ? word : enclosed(word);
     }
 
-    /** Whether a string has neither control characters nor bytes that are no text. */
+    /** Whether a string has neither control characters nor bytes that are invalid in UTF-8. */
     private static boolean isVisible(String word) {
         return word.codePoints().noneMatch(c -> Character.isISOControl(c) || ByteText.isByte(c));
     }

@@ -15,7 +15,8 @@ final class ListColumnFamiliesCommand extends KvCommand {
 
     @Override
     public Integer call() {
-        List<String> names = kv.ask(client -> client.columnFamilies(ReadMode.LINEARIZABLE).join());
+        List<String> names =
+                kv.request(client -> client.columnFamilies(ReadMode.LINEARIZABLE).join());
         if (kv.json()) {
             kv.print(new Json().put("columnFamilies", names));
         } else {

@@ -12,9 +12,9 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
 /**
- * Allows keys and values that look like options, such as {@code -5}. A word at the place of a
- * required key or value counts as one, unless it is an option of the command. After {@code --},
- * every word counts as one.
+ * Allows keys and values that look like options, such as {@code -5}. An argument in the position of
+ * a required key or value is treated as one, unless it is an option of the command. After {@code
+ * --}, every argument is.
  */
 public final class OptionLikeKeys {
 
@@ -28,8 +28,7 @@ public final class OptionLikeKeys {
     private OptionLikeKeys() {}
 
     /**
-     * The words of a command line, with {@code --} before keys and values that would otherwise be
-     * taken for options.
+     * Rearranges the arguments so that keys and values that look like options follow {@code --}.
      */
     public static String[] marked(CommandLine root, String... words) {
         CommandLine command = root;
@@ -47,10 +46,10 @@ public final class OptionLikeKeys {
             at += width(spec, words[at]);
         }
         int end = at + spec.positionalParameters().size();
-        if (end > words.length || isForPeople(spec, words, at)) {
+        if (end > words.length || mayBeMistake(spec, words, at)) {
             return words;
         }
-        // An unset variable of a shell omits a word; the next option must not take its place.
+        // If an unset shell variable left out an argument, the next option must not take its place.
         if (Arrays.stream(words, at, end).anyMatch(word -> isSetting(spec, word))) {
             return words;
         }
@@ -63,8 +62,8 @@ public final class OptionLikeKeys {
     }
 
     /**
-     * The number of keys and values in the words. If there are more than required, a word that
-     * looks like an option is probably a mistyped one.
+     * The number of keys and values in the arguments. If there are more than required, an argument
+     * that looks like an option is probably a mistyped one.
      */
     private static int keys(CommandLine root, String... words) {
         return Subcommands.parse(root, words).matchedPositionals().stream()
@@ -72,7 +71,7 @@ public final class OptionLikeKeys {
                 .sum();
     }
 
-    /** Whether the words are complete, and request more than help. */
+    /** Whether the arguments are valid and complete, and do not ask for help or the version. */
     private static boolean isRequest(CommandLine root, String... words) {
         try {
             ParseResult parsed = Subcommands.parse(root, words);
@@ -95,13 +94,13 @@ public final class OptionLikeKeys {
      * Whether the first word may be a mistake rather than a key: a single {@code -h} requests help,
      * and a mistyped option must not become the beginning of a deleted range.
      */
-    private static boolean isForPeople(CommandSpec spec, String[] words, int first) {
+    private static boolean mayBeMistake(CommandSpec spec, String[] words, int first) {
         return (words.length == first + 1 && option(spec, words[first]) != null)
                 || (spec.userObject() instanceof DeleteRangeCommand
                         && words[first].startsWith("-"));
     }
 
-    /** How many words an option takes with its value. */
+    /** How many arguments an option occupies, including its value. */
     private static int width(CommandSpec spec, String word) {
         OptionSpec option = option(spec, word);
         return option == null || option.arity().max() == 0 || word.contains("=") ? 1 : 2;

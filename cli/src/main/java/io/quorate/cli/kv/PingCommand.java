@@ -10,13 +10,13 @@ import picocli.CommandLine.Command;
 /** {@code quorate kv ping}. */
 @Command(
         name = "ping",
-        description = "Asks a node for an answer, and shows how long it took.",
+        description = "Measures the round-trip time to a node.",
         footer = "  quorate kv ping --json")
 final class PingCommand extends KvCommand {
 
     @Override
     public Integer call() {
-        long micros = kv.ask(PingCommand::roundTripMicros);
+        long micros = kv.request(PingCommand::roundTripMicros);
         kv.print(new Json().put("micros", micros), "answered in " + Amount.ofMicros(micros));
         return ExitCode.DONE;
     }

@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 /** {@code quorate kv put}. */
 @Command(
         name = "put",
-        description = "Sets a key to a value: a word, a file, or standard input.",
+        description = "Sets a key to a value: an argument, a file, or standard input.",
         footer = {
             "  quorate kv put greeting hello",
             "  quorate kv put session-7 alice --ttl 30m",
@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
         })
 final class PutCommand extends KvCommand {
 
-    /** More than any server takes. */
+    /** Larger than any request that a server accepts. */
     private static final int BYTES_MAX = 64 << 20;
 
     @Parameters(index = "0", paramLabel = "KEY")
@@ -62,12 +62,12 @@ final class PutCommand extends KvCommand {
         Bytes bytes = value();
         return SingleWrite.done(
                 kv,
-                kv.change(
+                kv.write(
                         client ->
                                 client.put(kv.columnFamily(), kv.bytes(key), bytes, time).join()));
     }
 
-    /** Whether the words say where the value is. */
+    /** Whether exactly one source of the value was given. */
     boolean isComplete() {
         return (value == null ? 0 : 1) + (file == null ? 0 : 1) + (stdin ? 1 : 0) == 1;
     }
@@ -86,7 +86,7 @@ final class PutCommand extends KvCommand {
         }
         Bytes read = read(kv.input(), "standard input");
         if (read.isEmpty()) {
-            // The program that should have written it may have failed.
+            // The previous command in the pipeline may have failed.
             throw new UsageException("standard input is empty; an empty value is written as ''");
         }
         return read;

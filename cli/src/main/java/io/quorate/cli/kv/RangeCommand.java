@@ -27,7 +27,7 @@ final class RangeCommand extends KvCommand {
 
     @Mixin private SnapshotVersionOption version = new SnapshotVersionOption();
 
-    @Option(names = "--reverse", description = "From the largest key down.")
+    @Option(names = "--reverse", description = "In descending order of keys.")
     private boolean reverse;
 
     @Override

@@ -27,13 +27,13 @@ final class Shell implements AutoCloseable {
 
     private static final String HELP =
             """
-            Commands are those of 'quorate kv'; 'help COMMAND' tells more of one.
+            Commands are those of 'quorate kv'; 'help COMMAND' describes one.
               COMMANDS
             And only here:
               begin         starts a transaction, which ends with
-              commit        does all of it, or nothing (3: a key that it read was written since), or
-              abort         drops it
-              use NAME      the column family from here on
+              commit        applies it atomically (exit code 3 on a conflict), or
+              abort         discards it
+              use NAME      selects the column family for later commands
               help, exit
             Words are separated by blanks, or enclosed in quotation marks, which allow the escapes
             \\n, \\t, \\", \\\\ and \\xHH for any byte. # begins a comment. For example:
@@ -53,16 +53,12 @@ final class Shell implements AutoCloseable {
     private String family;
     private @Nullable KvTransaction transaction;
 
-    /**
-     * Makes a shell.
-     *
-     * @param settings the options of the command line
-     */
+    /** Connects to the cluster, with the options in {@code settings}. */
     Shell(KvCommandGroup settings, PrintWriter out, PrintWriter err) {
         this.settings = settings;
         this.out = out;
         this.err = err;
-        this.client = settings.connectToChange();
+        this.client = settings.connectShell();
         this.family = settings.columnFamily();
     }
 
@@ -70,27 +66,27 @@ final class Shell implements AutoCloseable {
         return client;
     }
 
-    /** The column family of the commands that name none. */
+    /** The column family for commands without {@code --cf}. */
     String family() {
         return family;
     }
 
-    /** The key of a typed word. */
+    /** Converts a typed word to a key. */
     Bytes bytes(String text) {
         return settings.bytes(text);
     }
 
-    /** A key as it is typed. */
+    /** Converts a key to the form in which it is typed. */
     String text(Bytes bytes) {
         return settings.text(bytes);
     }
 
-    /** The transaction that has begun and not ended, if there is one. */
+    /** The open transaction, if there is one. */
     Optional<KvTransaction> transaction() {
         return Optional.ofNullable(transaction);
     }
 
-    /** Runs all lines; returns the exit code of the last, or of the one that ended the shell. */
+    /** Runs all lines, and returns the exit code of the last one that ran. */
     int run(ShellLines lines) throws IOException {
         int code = ExitCode.DONE;
         boolean isEmpty = true;
@@ -99,7 +95,7 @@ final class Shell implements AutoCloseable {
             try {
                 String line = lines.next(transaction == null ? "quorate> " : "quorate*> ");
                 if (line == null) {
-                    return end(isEmpty && !lines.isTyped() ? empty() : code);
+                    return end(isEmpty && !lines.isInteractive() ? empty() : code);
                 }
                 words = LineTokenizer.of(line);
                 isEmpty = isEmpty && words.isEmpty();
@@ -113,16 +109,16 @@ final class Shell implements AutoCloseable {
             code = words == null ? ExitCode.USAGE : perform(words, code);
             out.flush();
             err.flush();
-            // Ctrl-C has ended the command, and is not for the next one.
+            // Clear the interrupt of a Ctrl-C, so that it does not abort the next command too.
             boolean interrupted = Thread.interrupted();
-            if (code != ExitCode.DONE && !lines.isTyped() && !interrupted) {
+            if (code != ExitCode.DONE && !lines.isInteractive() && !interrupted) {
                 abandon();
                 return code;
             }
         }
     }
 
-    /** The program that should have written the commands may have failed. */
+    /** Reports empty input as an error: the previous command in the pipeline may have failed. */
     private int empty() {
         err.println("quorate: the input has no command");
         return ExitCode.USAGE;
@@ -147,7 +143,7 @@ final class Shell implements AutoCloseable {
     }
 
     private int perform(List<String> words, int before) {
-        return words.isEmpty() ? before : settings.timedAsOne(() -> perform(words));
+        return words.isEmpty() ? before : settings.underOneTimeout(() -> perform(words));
     }
 
     private int perform(List<String> words) {
@@ -227,7 +223,7 @@ final class Shell implements AutoCloseable {
         return ExitCode.DONE;
     }
 
-    /** A parser of the commands, as picocli knows them. */
+    /** Creates a parser for one line. */
     CommandLine line() {
         CommandLine line = new CommandLine(new KvCommandGroup(settings, this));
         Subcommands.addAll(line);

@@ -8,14 +8,14 @@ import picocli.CommandLine.Command;
 @Command(
         name = "shell",
         description = {
-            "Takes the commands of 'kv' line by line, over one connection, and transactions across"
-                    + " lines: begin, commit, abort. 'help' lists all.",
-            "At a terminal with history and completion (Tab). The history is kept in"
-                    + " ~/.quorate_history, if that can be written, and only you may read it; a line that begins with a"
-                    + " blank, or names a password, secret, token, credential or key of an API, is"
-                    + " not kept.",
-            "From a file or a pipe without a prompt: it ends at the first line that fails, with the"
-                    + " exit code of that line."
+            "Runs 'kv' commands line by line, over one connection. Transactions span "
+                    + "lines: begin, commit, abort. 'help' lists all commands.",
+            "On a terminal, it has a history and tab completion. The history is kept in"
+                    + " ~/.quorate_history, if that can be written, and only you may read it; a "
+                    + "line that begins with a blank, or names a password, secret, token, "
+                    + "credential or API key, is not kept.",
+            "From a file or a pipe, it shows no prompt, and stops at the first line "
+                    + "that fails, with the exit code of that line."
         },
         footer = {
             "  quorate kv shell",

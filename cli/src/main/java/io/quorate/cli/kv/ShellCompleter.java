@@ -21,16 +21,16 @@ import org.jline.reader.LineReader;
 import org.jline.reader.ParsedLine;
 import picocli.CommandLine;
 
-/** Completes commands, their options, column families and keys that are there. */
+/** Tab completion in the shell, for commands, options, column families and existing keys. */
 final class ShellCompleter implements Completer {
 
     private static final int KEYS_MAX = 50;
     private static final long TIMEOUT_MILLIS = 1_000;
 
     /** Completion must be quick: a stale read is good enough. */
-    private static final ReadMode LATELY = new ReadMode.Stale(Duration.ofMinutes(1));
+    private static final ReadMode STALE_READ = new ReadMode.Stale(Duration.ofMinutes(1));
 
-    /** Commands whose words are keys. */
+    /** The commands whose arguments are keys. */
     private static final Set<String> KEYS =
             Set.of("get", "put", "delete", "list", "range", "watch");
 
@@ -63,7 +63,7 @@ final class ShellCompleter implements Completer {
                 found.addAll(Shell.OWN);
             }
         } else if (before.get(before.size() - 1).equals("--cf") || before.get(0).equals("use")) {
-            found.addAll(await(shell.client().columnFamilies(LATELY), List.of()));
+            found.addAll(await(shell.client().columnFamilies(STALE_READ), List.of()));
         } else if (typed.startsWith("-")) {
             CommandLine command = commands.get(before.get(0));
             if (command != null) {
@@ -92,12 +92,12 @@ final class ShellCompleter implements Completer {
         }
         RangeQuery query = RangeQuery.prefix(shell.family(), prefix, KEYS_MAX);
         await(
-                        shell.client().range(query, LATELY).thenApply(RangeResult::entries),
+                        shell.client().range(query, STALE_READ).thenApply(RangeResult::entries),
                         List.<KvEntry>of())
                 .forEach(entry -> found.add(LineTokenizer.quoted(shell.text(entry.key()))));
     }
 
-    /** The result of a call, or {@code otherwise} if it fails or takes long. */
+    /** The result of a call, or {@code otherwise} if it fails or times out. */
     private static <T> T await(CompletableFuture<T> call, T otherwise) {
         try {
             return call.get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);

@@ -16,14 +16,14 @@ final class ShellHistory extends DefaultHistory {
             Pattern.compile(
                     "passw|secret|token|credential|private|api.?key", Pattern.CASE_INSENSITIVE);
 
-    /** In the home of the user. */
+    /** The history file, in the user's home directory. */
     static Path file() {
         return Path.of(System.getProperty("user.home"), ".quorate_history");
     }
 
     /**
-     * The file if a history can be kept there. Only its owner may read it then, unless it is a link
-     * to a file of another place.
+     * Creates the history file if necessary; empty if it is not usable. Restricts its permissions
+     * to the owner, unless it is a symbolic link.
      */
     static Optional<Path> usable(Path file) {
         try {

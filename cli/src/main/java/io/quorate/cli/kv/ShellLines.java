@@ -3,24 +3,19 @@ package io.quorate.cli.kv;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** Where a shell's lines come from. */
+/** The input of a shell: a terminal, a file or a pipe. */
 interface ShellLines extends AutoCloseable {
 
-    /**
-     * The next line; null at the end.
-     *
-     * @param prompt shown to a person
-     * @throws IOException if it cannot be read
-     */
+    /** The next line, or null at the end. Only a terminal shows the prompt. */
     @Nullable String next(String prompt) throws IOException;
 
-    /** Whether a person types them: mistakes end nothing then. */
-    boolean isTyped();
+    /** Whether the input is interactive, so that a failed command does not end the shell. */
+    boolean isInteractive();
 
     @Override
     void close() throws IOException;
 
-    /** Lines of a file or a pipe. Not closed with this. */
+    /** Reads lines from a file or a pipe. Closing the result leaves that input open. */
     static ShellLines of(TextLines in) {
         return new ShellLines() {
             @Override
@@ -29,7 +24,7 @@ interface ShellLines extends AutoCloseable {
             }
 
             @Override
-            public boolean isTyped() {
+            public boolean isInteractive() {
                 return false;
             }
 

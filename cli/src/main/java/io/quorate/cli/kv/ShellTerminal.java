@@ -13,7 +13,7 @@ import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
 import org.jspecify.annotations.Nullable;
 
-/** Lines that a person types at a terminal, with a history in a file and completion. */
+/** Interactive input of a shell, with line editing, completion and a persistent history. */
 final class ShellTerminal implements ShellLines {
 
     private static final int HISTORY_LINES_MAX = 1_000;
@@ -29,11 +29,7 @@ final class ShellTerminal implements ShellLines {
         terminal.handle(Terminal.Signal.INT, signal -> worker.interrupt());
     }
 
-    /**
-     * The terminal of this process, if it has one.
-     *
-     * @param history where lines are kept for the next time, if that is possible
-     */
+    /** Opens the terminal of this process; empty if the input is not a terminal. */
     static Optional<ShellTerminal> open(Completer completer, Path history) throws IOException {
         Terminal terminal;
         try {
@@ -45,7 +41,7 @@ final class ShellTerminal implements ShellLines {
         return Optional.of(on(terminal, completer, history));
     }
 
-    /** A terminal of any kind. */
+    /** Reads lines from the given terminal, and keeps them in the file {@code history}. */
     static ShellTerminal on(Terminal terminal, Completer completer, Path history) {
         DefaultParser parser = new DefaultParser();
         // Lines are taken as typed: the shell has its own rules for words.
@@ -77,7 +73,7 @@ final class ShellTerminal implements ShellLines {
     }
 
     @Override
-    public boolean isTyped() {
+    public boolean isInteractive() {
         return true;
     }
 

@@ -7,7 +7,7 @@ import io.quorate.kv.client.KvTransaction;
 import io.quorate.server.json.Json;
 import java.util.Optional;
 
-/** Makes one write: at once, or as a part of the transaction that a shell has open. */
+/** Performs one write: immediately, or as a part of the shell's open transaction. */
 final class SingleWrite {
 
     private SingleWrite() {}
@@ -18,7 +18,7 @@ final class SingleWrite {
             add(transaction.get(), operation);
             return ExitCode.DONE;
         }
-        return done(kv, kv.change(client -> client.write(operation).join()));
+        return done(kv, kv.write(client -> client.write(operation).join()));
     }
 
     private static void add(KvTransaction transaction, KvOperation operation) {
@@ -27,11 +27,12 @@ final class SingleWrite {
         } else if (operation instanceof KvOperation.Delete delete) {
             transaction.delete(delete.columnFamily(), delete.key());
         } else {
-            throw new UsageException("column families cannot be made or removed in a transaction");
+            throw new UsageException(
+                    "column families cannot be created or dropped in a transaction");
         }
     }
 
-    /** Prints the version that a write has made. */
+    /** Prints the version of a completed write, and returns the exit code. */
     static int done(KvCommandGroup kv, long version) {
         kv.printDone(new Json().put("version", version), "version " + version);
         return ExitCode.DONE;

@@ -5,7 +5,7 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The version at which something is read, as an option. */
+/** The option {@code --snapshot-version}: reads at an earlier version. */
 final class SnapshotVersionOption {
 
     private static final String NAME = "--snapshot-version";
@@ -18,7 +18,7 @@ final class SnapshotVersionOption {
                             + " not kept for ever; see 'quorate kv stats'.")
     private @Nullable Long version;
 
-    /** The version; empty for now. */
+    /** The requested version; empty for the latest. */
     OptionalLong get() {
         if (version != null && version < 0) {
             throw new UsageException(NAME + " " + version + " is negative");

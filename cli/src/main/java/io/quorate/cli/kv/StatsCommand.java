@@ -16,7 +16,7 @@ final class StatsCommand extends KvCommand {
 
     @Override
     public Integer call() {
-        KvStatistics stats = kv.ask(client -> client.statistics().join());
+        KvStatistics stats = kv.request(client -> client.statistics().join());
         if (kv.json()) {
             kv.print(
                     new Json()

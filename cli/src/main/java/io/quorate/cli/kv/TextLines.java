@@ -12,14 +12,14 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lines that begin with ASCII letters, as other programs save them: in UTF-8 or UTF-16, with a byte
- * order mark or without, and with any ends of lines.
+ * Reads lines in UTF-8 or UTF-16, with or without a byte order mark, and with any line endings.
+ * Detecting the encoding requires that the text starts with an ASCII character.
  */
 final class TextLines {
 
     private static final String BYTE_ORDER_MARK = "\uFEFF";
 
-    /** Keeps bytes as they are, until a whole line is there. */
+    /** Maps each byte to one character, so that UTF-8 can be validated line by line. */
     private static final Charset BYTES = StandardCharsets.ISO_8859_1;
 
     private final BufferedReader lines;
@@ -38,7 +38,7 @@ final class TextLines {
         return new TextLines(new BufferedReader(new InputStreamReader(all, encoding)), encoding);
     }
 
-    /** UTF-16 has a mark at its start, or a zero in one of the two bytes of an ASCII letter. */
+    /** UTF-16 starts with a byte order mark, or with an ASCII character of which one byte is 0. */
     private static Charset encoding(int first, int second) {
         if (first == 0 || (first == 0xFE && second == 0xFF)) {
             return StandardCharsets.UTF_16BE;

@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
 /** {@code quorate kv ttl}. */
 @Command(
         name = "ttl",
-        description = "Shows the time that a key has left; exit code 1 if it is not there.",
+        description = "Shows the time that a key has left; exit code 1 if it does not exist.",
         footer = {"  quorate kv ttl session-7", "  quorate kv ttl session-7 --json"})
 final class TimeToLiveCommand extends KvCommand {
 
@@ -24,7 +24,7 @@ final class TimeToLiveCommand extends KvCommand {
     @Override
     public Integer call() {
         kv.requireNoTransaction("ttl");
-        return kv.ask(client -> show(client, kv.bytes(key)));
+        return kv.request(client -> show(client, kv.bytes(key)));
     }
 
     private int show(KvClient client, Bytes asked) {

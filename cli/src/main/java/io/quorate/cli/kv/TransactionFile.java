@@ -34,17 +34,17 @@ final class TransactionFile {
     }
 
     /**
-     * Reads all of a file.
+     * Parses a transaction file.
      *
      * @param family the column family until a line names another
-     * @param bytes turns a typed key or value into its bytes
-     * @throws UsageException that names the file and the line with a mistake
+     * @param bytes converts a key or value to its bytes
+     * @throws UsageException that names the file and the line of a mistake
      */
     static Transaction read(Path file, String family, Function<String, Bytes> bytes) {
         TransactionFile parsed = new TransactionFile(family, bytes);
         try (InputStream in = Files.newInputStream(file)) {
             byte[] content = PutCommand.read(in, file.toString()).toByteArray();
-            parsed.take(file, TextLines.of(new ByteArrayInputStream(content)));
+            parsed.parse(file, TextLines.of(new ByteArrayInputStream(content)));
             return parsed.transaction();
         } catch (IOException e) {
             throw new UsageException("cannot read " + CommandRunner.message(e));
@@ -53,11 +53,11 @@ final class TransactionFile {
         }
     }
 
-    private void take(Path file, TextLines lines) throws IOException {
+    private void parse(Path file, TextLines lines) throws IOException {
         int number = 1;
         try {
             for (String line = lines.next(); line != null; line = lines.next()) {
-                take(LineTokenizer.of(line));
+                parse(LineTokenizer.of(line));
                 number++;
             }
         } catch (UsageException | KvException e) {
@@ -72,7 +72,7 @@ final class TransactionFile {
         return new Transaction(readVersion, reads, writeConflicts, mutations);
     }
 
-    private void take(List<String> words) {
+    private void parse(List<String> words) {
         if (words.isEmpty()) {
             return;
         }
@@ -93,11 +93,11 @@ final class TransactionFile {
             case "put-stamped-key" ->
                     mutations.add(
                             new Mutation.PutStampedKey(
-                                    family, withRoom(first(words)), second(words)));
+                                    family, withStampPlaceholder(first(words)), second(words)));
             case "put-stamped-value" ->
                     mutations.add(
                             new Mutation.PutStampedValue(
-                                    family, first(words), withRoom(second(words))));
+                                    family, first(words), withStampPlaceholder(second(words))));
             default ->
                     throw new UsageException(
                             "'"
@@ -143,14 +143,14 @@ final class TransactionFile {
                 return version;
             }
         } catch (NumberFormatException e) {
-            // Said below.
+            // Reported below, like a negative number.
         }
-        throw new UsageException("'" + text + "' is no version");
+        throw new UsageException("'" + text + "' is not a version");
     }
 
-    private static Bytes withRoom(Bytes prefix) {
-        byte[] room = new byte[prefix.size() + Mutation.STAMP_BYTES];
-        prefix.copyTo(room, 0);
-        return Bytes.wrap(room);
+    private static Bytes withStampPlaceholder(Bytes prefix) {
+        byte[] padded = new byte[prefix.size() + Mutation.STAMP_BYTES];
+        prefix.copyTo(padded, 0);
+        return Bytes.wrap(padded);
     }
 }

@@ -35,35 +35,35 @@ final class WatchCommand extends KvCommand {
             description = "The first version to show (default: the next one).")
     private @Nullable Long from;
 
-    @Option(names = "--limit", paramLabel = "N", description = "Ends after N changes.")
+    @Option(names = "--limit", paramLabel = "N", description = "Exits after N changes.")
     private @Nullable Long limit;
 
     @Override
     public Integer call() {
         if (limit != null && limit < 1) {
-            throw new UsageException("--limit " + limit + " is not from 1 up");
+            throw new UsageException("--limit " + limit + " is less than 1");
         }
-        long most = limit == null ? Long.MAX_VALUE : limit;
+        long changesMax = limit == null ? Long.MAX_VALUE : limit;
         Bytes start = kv.bytes(prefix);
-        return kv.ask(
+        return kv.request(
                 client -> {
                     try (KvWatch watch =
                             from == null
                                     ? client.watch(kv.columnFamily(), start).join()
                                     : client.watch(kv.columnFamily(), start, from)) {
-                        return show(watch, most);
+                        return show(watch, changesMax);
                     } catch (IOException e) {
                         throw new UncheckedIOException(e);
                     }
                 });
     }
 
-    private int show(KvWatch watch, long most) throws IOException {
+    private int show(KvWatch watch, long changesMax) throws IOException {
         ClosedPipeWatcher reader = ClosedPipeWatcher.of(kv::hasReader);
         try {
             return EndedByShutdown.run(
                     () -> {
-                        for (long shown = 0; shown < most; shown++) {
+                        for (long shown = 0; shown < changesMax; shown++) {
                             kv.print(line(watch.next()));
                         }
                         return ExitCode.DONE;

@@ -1,4 +1,4 @@
-/** {@code quorate kv}: a class for each of its commands, and the shell that takes them by line. */
+/** {@code quorate kv}, with a class for each subcommand, and its interactive shell. */
 @NullMarked
 package io.quorate.cli.kv;
 

@@ -25,17 +25,17 @@ import java.util.stream.Stream;
  * tokens/          the tokens of the first users
  * data/            their data
  * log/node-N.log   their output
- * run/node-N.pid   the numbers of their processes
+ * run/node-N.pid   their process IDs
  * run/node-N.exit  why they exited
- * run/warnings     the warnings about the config that the last start has told
+ * run/warnings     the warnings about the config that the last start has printed
  * </pre>
  */
 public final class ClusterFolder {
 
-    /** The variable that names the folder of the cluster that commands mean. */
+    /** The environment variable that selects a cluster by its folder. */
     public static final String DIR_VARIABLE = "QUORATE_DIR";
 
-    /** The variable that names a cluster by its endpoints instead. */
+    /** The environment variable that selects a cluster by its endpoints. */
     public static final String ENDPOINTS_VARIABLE = "QUORATE_ENDPOINTS";
 
     /** The folder that commands create and use by default. */
@@ -60,8 +60,8 @@ public final class ClusterFolder {
         return folder.resolve("quorate.toml");
     }
 
-    /** A file of the folder as its config names it. */
-    String ownPath(Path file) {
+    /** The path of a file relative to the folder, as it is written in the config. */
+    String relativePath(Path file) {
         return folder.relativize(file).toString().replace('\\', '/');
     }
 
@@ -77,7 +77,7 @@ public final class ClusterFolder {
         return folder.resolve("tokens");
     }
 
-    /** The token that was made for a role; there may be none. */
+    /** The token file for a role. It exists only in clusters created with {@code --secure}. */
     public Path token(KvRole role) {
         return tokens().resolve(role.word() + ".token");
     }
@@ -86,7 +86,7 @@ public final class ClusterFolder {
         return folder.resolve("data");
     }
 
-    /** The file of a node's output. */
+    /** The file that receives a node's standard output and standard error. */
     public Path log(NodeId node) {
         return logs().resolve("node-" + node + ".log");
     }
@@ -95,7 +95,6 @@ public final class ClusterFolder {
         return folder.resolve("log");
     }
 
-    /** Whether there is a config in it. */
     public boolean hasConfig() {
         return Files.exists(config());
     }
@@ -108,13 +107,13 @@ public final class ClusterFolder {
         return folder.resolve("run");
     }
 
-    /** The warnings that the last start did not print. From now on, all count as printed. */
+    /** Returns the warnings that the last start did not print, and records all as printed. */
     public List<String> newWarnings(List<String> warnings) throws IOException {
-        Path told = run().resolve("warnings");
-        List<String> known = Files.exists(told) ? Files.readAllLines(told) : List.of();
+        Path file = run().resolve("warnings");
+        List<String> known = Files.exists(file) ? Files.readAllLines(file) : List.of();
         if (!known.equals(warnings)) {
             DurableFiles.createDirectories(run());
-            Files.write(told, warnings);
+            Files.write(file, warnings);
         }
         return warnings.stream().filter(warning -> !known.contains(warning)).toList();
     }
@@ -146,7 +145,7 @@ public final class ClusterFolder {
         return pidFile(node).exists();
     }
 
-    /** The nodes that {@link #wasStarted were started}, in order, whatever the config lists now. */
+    /** The nodes that have a PID file, in order, even if the config no longer lists them. */
     public List<NodeId> started() throws IOException {
         try (Stream<Path> files = Files.list(run())) {
             return files.map(file -> PID_FILE.matcher(file.getFileName().toString()))
@@ -184,9 +183,9 @@ public final class ClusterFolder {
     }
 
     /**
-     * Ends the process of a node: requests its end, and kills it if it has not ended in time.
+     * Asks a node's process to terminate, and kills it if it has not exited by the deadline.
      *
-     * @return whether it ended on request
+     * @return whether it exited without being killed
      */
     public boolean stop(NodeId node, ProcessHandle process, Deadline deadline)
             throws IOException, InterruptedException {
@@ -205,7 +204,7 @@ public final class ClusterFolder {
         Deadline.after(KILL_TIMEOUT).await(POLL_MILLIS, () -> !PidFile.runs(process));
     }
 
-    /** Forgets the process of a node that does not run. */
+    /** Deletes the PID file of a node that is not running. */
     public void forget(NodeId node) throws IOException {
         pidFile(node).remove();
     }

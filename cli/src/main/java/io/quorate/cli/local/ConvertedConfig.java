@@ -10,9 +10,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * A config in the form of Quorate: the given settings, without those that have their default value.
- */
+/** Writes a config in Quorate's own format, omitting settings that have their default value. */
 public final class ConvertedConfig {
 
     private static final String CLUSTER = "cluster";
@@ -23,8 +21,8 @@ public final class ConvertedConfig {
     private final Path folder;
 
     /**
-     * @param file the file that was read; if it is in the working directory, where this config will
-     *     probably be saved, paths are relative to it
+     * @param file the original config. If it is in the working directory, where the output will
+     *     probably be saved, the output has relative paths.
      */
     public ConvertedConfig(Config config, Path file) {
         this.config = config;
@@ -39,7 +37,7 @@ public final class ConvertedConfig {
                                 int dot = key.lastIndexOf('.');
                                 tables.computeIfAbsent(
                                                 key.substring(0, dot), name -> new TreeMap<>())
-                                        .put(key.substring(dot + 1), written(setting, value));
+                                        .put(key.substring(dot + 1), tomlValue(setting, value));
                             }
                         });
         tables.computeIfAbsent(CLUSTER, name -> new TreeMap<>())
@@ -52,7 +50,7 @@ public final class ConvertedConfig {
         return LocalClusterConfig.quoted(config.values().getOrDefault(key, ""));
     }
 
-    private String written(Setting setting, String value) {
+    private String tomlValue(Setting setting, String value) {
         return switch (setting.type()) {
             case NUMBER, FRACTION, BOOLEAN -> value;
             case PATH -> LocalClusterConfig.quoted(relative(value));
@@ -82,7 +80,7 @@ public final class ConvertedConfig {
     private void member(Config.MemberConfig member) {
         text.append("\n[[cluster.members]]\n");
         if (config.numbers().fromZero() && member.id().value() == Numbers.ZERO) {
-            text.append("# Number 0 in the file from which this was made.\n");
+            text.append("# Number 0 in the file from which this was converted.\n");
         }
         line("id", member.id().toString());
         address("address", member.address());

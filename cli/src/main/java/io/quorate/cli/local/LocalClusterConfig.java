@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * A cluster whose nodes all listen on this machine and keep everything in one directory.
+ * Generates the config of a temporary cluster on this machine, for demos and benchmarks.
  *
  * @param name the cluster's name
  * @param engine the engine's name
@@ -32,19 +32,15 @@ public record LocalClusterConfig(
         String name, String engine, String transport, String storage, String store, int nodes) {
 
     /**
-     * Its config file, with ports that are free now.
+     * The text of the config file, with ports that are currently free.
      *
-     * @param directory where the nodes keep their data, each in a folder of its own
+     * @param directory the parent of the nodes' data directories
      */
     public String toml(Path directory) throws IOException {
         return toml(directory, false);
     }
 
-    /**
-     * Its config file, with ports that are free now.
-     *
-     * @param pages whether each node serves the status page over HTTP
-     */
+    /** Like {@link #toml(Path)}; with {@code pages}, each node serves the status page over HTTP. */
     public String toml(Path directory, boolean pages) throws IOException {
         StringBuilder toml = new StringBuilder();
         toml.append("[log]\nlevel = \"warn\"\n[cluster]\n" + setting("name", name));
@@ -106,7 +102,7 @@ public record LocalClusterConfig(
         return configs;
     }
 
-    /** A text as a string of TOML. */
+    /** Quotes a text as a TOML string. */
     public static String quoted(String text) {
         return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }

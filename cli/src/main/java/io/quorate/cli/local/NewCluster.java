@@ -26,15 +26,15 @@ import java.util.function.Function;
  * @param name its name
  * @param hosts one host for all nodes, or one for each
  * @param nodes the number of nodes, which are numbered from 1 up
- * @param spares the number of further nodes that get certificates, so that they can join later
+ * @param spares the number of additional nodes that get certificates, so that they can join later
  * @param engine the engine's name
  * @param transport the transport's name
  * @param store the store's name
- * @param clientPort the port for clients of the first node; further nodes on the same host take the
- *     next ports; 0 for free ports
+ * @param clientPort the port for clients of the first node; the other nodes on the same host take
+ *     the next ports; 0 for free ports
  * @param peerPort the same for the traffic between nodes
  * @param httpPort the same for the pages and metrics of nodes
- * @param furtherPorts the same for each further client protocol that is served, by its name
+ * @param otherPorts the same for each additional client protocol that is served, by its name
  * @param tls whether nodes authenticate each other by certificates
  * @param secure whether clients must authenticate, over TLS and with tokens of users; nodes then
  *     always authenticate each other by certificates
@@ -51,16 +51,16 @@ public record NewCluster(
         int clientPort,
         int peerPort,
         int httpPort,
-        Map<String, Integer> furtherPorts,
+        Map<String, Integer> otherPorts,
         boolean tls,
         boolean secure,
         boolean insecure) {
 
-    private static final Duration CERTIFICATES_LAST = Duration.ofDays(3650);
+    private static final Duration CERTIFICATE_VALIDITY = Duration.ofDays(3650);
 
     public NewCluster {
         hosts = List.copyOf(hosts);
-        furtherPorts = Map.copyOf(furtherPorts);
+        otherPorts = Map.copyOf(otherPorts);
         tls |= secure;
         if (hosts.isEmpty() || (hosts.size() != 1 && hosts.size() != nodes)) {
             throw new IllegalArgumentException(
@@ -80,17 +80,16 @@ public record NewCluster(
     }
 
     /**
-     * Writes the config and the certificates. The config comes last: if it exists, everything else
-     * does.
+     * Writes the config, the certificates and the tokens. The config comes last, so if it exists,
+     * everything else does.
      *
-     * @param over whether existing ones may be replaced; the data of nodes is never touched
+     * @param overwrite whether existing files may be replaced; the data of nodes is never touched
      * @return the config, as nodes will read it
-     * @throws IllegalArgumentException if it is invalid; the message names every mistake, and
-     *     nothing was written
+     * @throws IllegalArgumentException that lists every mistake; nothing was written
      * @throws IllegalStateException if a config exists and may not be replaced
      */
-    public Config writeTo(ClusterFolder folder, boolean over) throws IOException {
-        if (folder.hasConfig() && !over) {
+    public Config writeTo(ClusterFolder folder, boolean overwrite) throws IOException {
+        if (folder.hasConfig() && !overwrite) {
             throw new IllegalStateException(
                     folder.config() + " is there already, and stays as it is");
         }
@@ -110,7 +109,7 @@ public record NewCluster(
             Config config = LocalClusterConfig.read(temporary, toml, List.of());
             if (tls) {
                 NodeCertificates.issue(
-                        folder.tls(), name, CERTIFICATES_LAST, nodes + spares, this::hostsOf);
+                        folder.tls(), name, CERTIFICATE_VALIDITY, nodes + spares, this::hostsOf);
             }
             if (secure) {
                 NewUsers.writeTo(folder, name);
@@ -126,36 +125,37 @@ public record NewCluster(
     }
 
     private String toml(ClusterFolder folder) throws IOException {
-        Iterator<Integer> free = UnusedPorts.find((3 + furtherPorts.size()) * nodes).iterator();
+        Iterator<Integer> free = UnusedPorts.find((3 + otherPorts.size()) * nodes).iterator();
         List<NewClusterToml.MemberText> members = new ArrayList<>();
         for (int i = 0; i < nodes; i++) {
             String host = hosts.size() == 1 ? hosts.get(0) : hosts.get(i);
             int step = hosts.size() == 1 ? i : 0;
             Function<Integer, String> address =
                     first -> new HostPort(host, first == 0 ? free.next() : first + step).toString();
-            Map<String, String> further = new TreeMap<>();
-            furtherPorts.forEach((protocol, first) -> further.put(protocol, address.apply(first)));
+            Map<String, String> otherAddresses = new TreeMap<>();
+            otherPorts.forEach(
+                    (protocol, first) -> otherAddresses.put(protocol, address.apply(first)));
             members.add(
                     new NewClusterToml.MemberText(
                             i + 1,
                             address.apply(peerPort),
                             address.apply(clientPort),
                             address.apply(httpPort),
-                            further));
+                            otherAddresses));
         }
-        requireOwnPorts(members);
+        requireDistinctPorts(members);
         return new NewClusterToml(this, members, folder).toString();
     }
 
-    private static void requireOwnPorts(List<NewClusterToml.MemberText> members) {
+    private static void requireDistinctPorts(List<NewClusterToml.MemberText> members) {
         Set<String> taken = new HashSet<>();
         for (NewClusterToml.MemberText member : members) {
             for (String address : member.addresses()) {
                 if (!taken.add(address)) {
                     throw new IllegalArgumentException(
                             address
-                                    + " would be taken twice: each node on a host takes the next"
-                                    + " port of each kind, so leave room between them");
+                                    + " would be taken twice: each node on a host takes the next port of each "
+                                    + "kind, so leave gaps between them");
                 }
             }
         }

@@ -6,22 +6,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The config of a new cluster, with comments for those who change it. */
+/** The text of a new cluster's {@code quorate.toml}, with comments for the operator. */
 final class NewClusterToml {
 
-    /** A member, as the config has it, with its further addresses by protocol. */
+    /**
+     * A member in the config; {@code otherAddresses} are those for client protocols besides gRPC.
+     */
     record MemberText(
             int id,
             String address,
             String clientAddress,
             String httpAddress,
-            Map<String, String> further) {
+            Map<String, String> otherAddresses) {
 
-        /** Where it listens. */
+        /** All addresses at which the member listens. */
         List<String> addresses() {
             return Stream.concat(
                             Stream.of(address, clientAddress, httpAddress),
-                            further.values().stream())
+                            otherAddresses.values().stream())
                     .toList();
         }
     }
@@ -32,7 +34,7 @@ final class NewClusterToml {
         line("# The config of all nodes of this cluster. The same file on every machine.");
         line("# Start a node:  quorate serve --config quorate.toml --node 1");
         line("# Every key, with its type and default:  quorate config keys");
-        line("# Look for mistakes after a change:  quorate config check quorate.toml");
+        line("# Check it after a change:  quorate config check quorate.toml");
         line(ConfigReader.RELATIVE_PATHS + ", so its folder can be moved and copied.");
         line("");
         line("[cluster]");
@@ -51,7 +53,7 @@ final class NewClusterToml {
                 "# then: quorate cluster add "
                         + next
                         + " --address HOST:PORT --client-address HOST:PORT");
-        line("# This list of members counts only until the cluster has begun; from then on");
+        line("# This list of members is used only until the cluster has formed; from then on");
         line("# 'quorate cluster' changes them.");
         line("");
         line("[consensus]");
@@ -59,7 +61,7 @@ final class NewClusterToml {
         key("engine", cluster.engine());
         line("# Carries messages between nodes. Change it on all nodes at once.");
         key("transport", cluster.transport());
-        line("# Survives the loss of power; \"memory\" forgets when a node stops.");
+        line("# Survives a power failure; \"memory\" loses the log when a node stops.");
         key("storage", "wal");
         if (cluster.tls()) {
             tls(cluster, folder);
@@ -70,8 +72,8 @@ final class NewClusterToml {
         key("store", cluster.store());
         line("");
         line("[server]");
-        line("# Each node has its own folder in it.");
-        key("data_dir", folder.ownPath(folder.data()));
+        line("# Each node has its own subfolder here.");
+        key("data_dir", folder.relativePath(folder.data()));
         line("# Who may administer the cluster: \"closed\", \"local\" (every process of the");
         line("# node's own machine), \"open\".");
         key("admin", "local");
@@ -86,7 +88,7 @@ final class NewClusterToml {
         line("[log]");
         line("# error, warn, info or debug.");
         key("level", "info");
-        line("# For people; \"json\" for machines.");
+        line("# \"text\" or \"json\".");
         key("format", "text");
     }
 
@@ -98,7 +100,7 @@ final class NewClusterToml {
         key("address", member.address());
         key("client_address", member.clientAddress());
         key("http_address", member.httpAddress());
-        member.further()
+        member.otherAddresses()
                 .forEach((protocol, address) -> key(ClientProtocols.addressKey(protocol), address));
     }
 
@@ -107,16 +109,16 @@ final class NewClusterToml {
         line("[transport." + cluster.transport() + "]");
         line("# Nodes authenticate each other by these; {node} is a node's number. A machine");
         line("# needs only the keys of its own nodes.");
-        line(NodeCertificates.settings(folder.ownPath(folder.tls())));
+        line(NodeCertificates.settings(folder.relativePath(folder.tls())));
     }
 
     private void secure(ClusterFolder folder) {
-        line("# Clients are served only over TLS. They may show certificates of the same");
-        line("# authority; nodes do, when they ask each other.");
-        line(NodeCertificates.settings(folder.ownPath(folder.tls())));
+        line("# Clients are served only over TLS. They may present certificates of the same");
+        line("# authority; nodes do, when they call each other.");
+        line(NodeCertificates.settings(folder.relativePath(folder.tls())));
         key("tls_clients", "optional");
         line("# The users and their roles. Administration also needs the role admin.");
-        key("users", folder.ownPath(folder.users()));
+        key("users", folder.relativePath(folder.users()));
         line("");
         line("[http]");
         line("# Browsers ask for a name and a password; the password is the token.");

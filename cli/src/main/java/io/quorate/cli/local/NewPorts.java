@@ -6,7 +6,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 
 /**
- * The ports of the first node of a new cluster on this machine; further nodes take the next ones.
+ * The ports of the first node of a new local cluster. The other nodes use the following ports.
  *
  * @param client for clients
  * @param peer for the traffic between nodes
@@ -14,25 +14,21 @@ import java.net.ServerSocket;
  */
 public record NewPorts(int client, int peer, int http) {
 
-    /** The default ports. */
-    public static final NewPorts USUAL = new NewPorts(50_051, 7_379, 9_400);
+    public static final NewPorts DEFAULT = new NewPorts(50_051, 7_379, 9_400);
 
     private static final int STEP = 10;
     private static final int STEPS_MAX = 100;
 
-    /**
-     * The usual ports, or if another cluster has them, the same plus 10, 20 and so on, until all of
-     * them are free.
-     */
+    /** The default ports, plus 10, 20 and so on if necessary, so that all nodes get free ports. */
     public static NewPorts free(int nodes) {
         int step = STEP * Math.max(1, (nodes + STEP - 1) / STEP);
         for (int i = 0; i < STEPS_MAX; i++) {
-            NewPorts next = USUAL.plus(i * step);
+            NewPorts next = DEFAULT.plus(i * step);
             if (next.areFree(nodes)) {
                 return next;
             }
         }
-        return USUAL;
+        return DEFAULT;
     }
 
     private NewPorts plus(int distance) {

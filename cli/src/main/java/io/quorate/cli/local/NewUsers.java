@@ -35,6 +35,6 @@ final class NewUsers {
             # Running nodes notice changes.
             nodes node uri quorate://%s/node/*
             """
-                .formatted(folder.ownPath(folder.users()), cluster);
+                .formatted(folder.relativePath(folder.users()), cluster);
     }
 }

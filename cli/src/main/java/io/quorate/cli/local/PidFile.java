@@ -17,12 +17,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The process of a node: its number, and the time of its start. A PID alone may belong to another
- * program by now, which must never be stopped.
+ * Records the process of a node: its PID and its start time. A PID alone may have been reused by
+ * another program, which must never be stopped.
  *
- * <p>If the system provides the command line of a process, the time of its start need not match: on
- * Linux it changes when the clock is set. The open output file of the process distinguishes a moved
- * folder from a copied one.
+ * <p>If the OS exposes the command line of a process, that identifies it, and the start time need
+ * not match: on Linux the start time changes when the clock is set. The log file that the process
+ * has open distinguishes a moved folder from a copied one.
  */
 final class PidFile {
 
@@ -47,7 +47,7 @@ final class PidFile {
     }
 
     /**
-     * @param processes the folder in which Linux describes processes
+     * @param processes the root of the proc file system; tests pass a fake one
      */
     PidFile(Path file, Path config, Path log, NodeId node, Path processes) {
         this.file = file;
@@ -63,12 +63,12 @@ final class PidFile {
     }
 
     void write(ProcessHandle process) throws IOException {
-        String began =
+        String startMillis =
                 process.info()
                         .startInstant()
                         .map(at -> Long.toString(at.toEpochMilli()))
                         .orElse("");
-        DurableFiles.write(file, process.pid() + "\n" + began + "\n");
+        DurableFiles.write(file, process.pid() + "\n" + startMillis + "\n");
     }
 
     /** The process, if it still runs. */
@@ -79,44 +79,45 @@ final class PidFile {
         List<String> lines = Files.readAllLines(file);
         try {
             long pid = Long.parseLong(lines.get(0));
-            String began = lines.size() < 2 ? "" : lines.get(1);
+            String startMillis = lines.size() < 2 ? "" : lines.get(1);
             return ProcessHandle.of(pid)
                     .filter(PidFile::runs)
-                    .filter(process -> isOurs(process, began));
+                    .filter(process -> isOurs(process, startMillis));
         } catch (NumberFormatException | IndexOutOfBoundsException e) {
-            throw new IOException(file + " does not name a process; look at it, and remove it", e);
+            throw new IOException(file + " does not name a process; check it, and remove it", e);
         }
     }
 
     /**
-     * Whether a process runs. Java reports a dead process as alive until its parent has read its
-     * exit status, which the first process of many containers never does.
+     * Whether a process is running. Java reports a zombie as alive until its parent reaps it, which
+     * the init process of many containers never does.
      */
     static boolean runs(ProcessHandle process) {
         return process.isAlive() && !isZombie(PROCESSES.resolve(Long.toString(process.pid())));
     }
 
-    private static boolean isZombie(Path described) {
-        try (Stream<Path> threads = Files.list(described.resolve("task"))) {
-            String stat = Files.readString(described.resolve("stat"), StandardCharsets.ISO_8859_1);
+    private static boolean isZombie(Path procEntry) {
+        try (Stream<Path> threads = Files.list(procEntry.resolve("task"))) {
+            String stat = Files.readString(procEntry.resolve("stat"), StandardCharsets.ISO_8859_1);
             // The state follows the name, which may contain any character. Other threads may still
             // hold files and ports.
             return stat.startsWith(") Z", stat.lastIndexOf(')')) && threads.count() == 1;
         } catch (IOException | UncheckedIOException e) {
-            // Not Linux; or it has ended since.
+            // This is not Linux, or the process has exited in the meantime.
             return false;
         }
     }
 
-    private boolean isOurs(ProcessHandle process, String began) {
-        Path described = processes.resolve(Long.toString(process.pid()));
-        Path words = described.resolve("cmdline");
+    private boolean isOurs(ProcessHandle process, String startMillis) {
+        Path procEntry = processes.resolve(Long.toString(process.pid()));
+        Path words = procEntry.resolve("cmdline");
         if (!Files.isReadable(words)) {
-            return beganAt(process, began);
+            return startedAt(process, startMillis);
         }
-        Path output = described.resolve("fd/1");
-        // While a starting process replaces its program, its command line is empty or cut short.
-        return hasOurArguments(words, output) || (isSame(output, log) && beganAt(process, began));
+        Path output = procEntry.resolve("fd/1");
+        // During exec, the command line of a starting process is empty or truncated.
+        return hasOurArguments(words, output)
+                || (isSame(output, log) && startedAt(process, startMillis));
     }
 
     private boolean hasOurArguments(Path words, Path output) {
@@ -125,13 +126,13 @@ final class PidFile {
             List<String> arguments = Arrays.asList(line.split("\0"));
             return arguments.contains("--node=" + node) && isOfOurFolder(output, arguments);
         } catch (IOException e) {
-            // It has ended since.
+            // The process has exited in the meantime.
             return false;
         }
     }
 
     /**
-     * @param output a link to the output file of the process
+     * @param output the link in the proc file system to the standard output of the process
      */
     private boolean isOfOurFolder(Path output, List<String> arguments) {
         return isSame(output, log)
@@ -147,7 +148,7 @@ final class PidFile {
         }
     }
 
-    /** Whether the output goes to a file that is still there, and not among our logs. */
+    /** Whether the process writes to an existing file outside this cluster's log folder. */
     private boolean isOfAnotherFolder(Path output) {
         try {
             Path written = Files.readSymbolicLink(output);
@@ -158,7 +159,9 @@ final class PidFile {
         }
     }
 
-    /** Whether it names this folder's config, by any path, or a config that no longer exists. */
+    /**
+     * Whether an argument names this folder's config, by any path, or one that no longer exists.
+     */
     private boolean namesConfig(String argument) {
         if (!argument.startsWith(CONFIG)) {
             return false;
@@ -171,12 +174,13 @@ final class PidFile {
         }
     }
 
-    private static boolean beganAt(ProcessHandle process, String began) {
+    private static boolean startedAt(ProcessHandle process, String startMillis) {
         Optional<Instant> now = process.info().startInstant();
-        if (now.isEmpty() || began.isEmpty()) {
+        if (now.isEmpty() || startMillis.isEmpty()) {
             return false;
         }
-        Duration apart = Duration.between(Instant.ofEpochMilli(Long.parseLong(began)), now.get());
+        Duration apart =
+                Duration.between(Instant.ofEpochMilli(Long.parseLong(startMillis)), now.get());
         return apart.abs().compareTo(CLOCK_ERROR) <= 0;
     }
 

@@ -9,11 +9,11 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The end of a file with the output of servers, one after the other. */
+/** Reads the tail of a log file, to which successive processes of a node append their output. */
 public final class ServerOutput {
 
     private static final int BYTES_READ_MAX = 64 << 10;
-    private static final int LINES_TOLD_MAX = 5;
+    private static final int LINES_MAX = 5;
 
     /** The line with which nodes of older builds report why they exit. */
     private static final Pattern REASON =
@@ -24,11 +24,11 @@ public final class ServerOutput {
 
     private ServerOutput() {}
 
-    /** The last lines. */
-    public static String lastLines(Path said) {
+    /** The last few lines of the file, for error messages. */
+    public static String lastLines(Path log) {
         try {
-            List<String> lines = end(said);
-            int from = Math.max(0, lines.size() - LINES_TOLD_MAX);
+            List<String> lines = tail(log);
+            int from = Math.max(0, lines.size() - LINES_MAX);
             return String.join(System.lineSeparator(), lines.subList(from, lines.size()));
         } catch (IOException e) {
             return e.toString();
@@ -39,10 +39,10 @@ public final class ServerOutput {
      * Why the last server exited, for nodes of older builds, which record no {@link ExitReason}.
      * Empty if it logged no reason, as when it was killed.
      */
-    static Optional<String> reasonOfOlderBuild(Path said) {
+    static Optional<String> reasonOfOlderBuild(Path log) {
         List<String> lines;
         try {
-            lines = end(said);
+            lines = tail(log);
         } catch (IOException e) {
             return Optional.empty();
         }
@@ -55,8 +55,8 @@ public final class ServerOutput {
         return Optional.empty();
     }
 
-    private static List<String> end(Path said) throws IOException {
-        try (RandomAccessFile file = new RandomAccessFile(said.toFile(), "r")) {
+    private static List<String> tail(Path log) throws IOException {
+        try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "r")) {
             long from = Math.max(0, file.length() - BYTES_READ_MAX);
             byte[] read = new byte[(int) (file.length() - from)];
             file.seek(from);

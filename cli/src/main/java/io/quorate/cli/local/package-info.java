@@ -1,4 +1,4 @@
-/** Clusters whose nodes run on this machine, and the folders of new clusters. */
+/** Creates the folders of clusters, and manages the background processes of their nodes. */
 @NullMarked
 package io.quorate.cli.local;
 

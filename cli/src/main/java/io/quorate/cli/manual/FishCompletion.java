@@ -6,7 +6,7 @@ import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Completion for the shell fish; picocli supports only bash and zsh. */
+/** Generates the completion script for fish; picocli supports only bash and zsh. */
 public final class FishCompletion {
 
     private static final String NAME = "quorate";
@@ -15,7 +15,7 @@ public final class FishCompletion {
 
     private FishCompletion() {}
 
-    /** A script for fish that completes commands and options, of a command and all below it. */
+    /** The script that completes the options and subcommands of a command, recursively. */
     public static String of(CommandLine command) {
         FishCompletion completion = new FishCompletion();
         completion.script.append(
@@ -46,7 +46,7 @@ public final class FishCompletion {
                 });
     }
 
-    /** True when these words have been typed, and none of a command below the last of them. */
+    /** A fish condition: these commands have been typed, but none of the last one's subcommands. */
     private static String condition(List<String> words, Map<String, CommandLine> below) {
         List<String> parts = new ArrayList<>();
         words.forEach(word -> parts.add("__fish_seen_subcommand_from " + word));

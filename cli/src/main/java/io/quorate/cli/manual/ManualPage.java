@@ -11,7 +11,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
-/** The manual page of a command, in the format of {@code man}. */
+/** Generates the manual page of a command, in the roff format of {@code man}. */
 public final class ManualPage {
 
     private final StringBuilder page = new StringBuilder();
@@ -23,15 +23,11 @@ public final class ManualPage {
         return command.getCommandSpec().qualifiedName("-");
     }
 
-    /**
-     * The text of the page.
-     *
-     * @param version of the program
-     */
+    /** The text of the page, with the program's version in its footer. */
     public static String of(CommandLine command, String version) {
-        ManualPage made = new ManualPage();
-        made.write(command, version);
-        return made.page.toString();
+        ManualPage manual = new ManualPage();
+        manual.write(command, version);
+        return manual.page.toString();
     }
 
     private void write(CommandLine command, String version) {
@@ -104,7 +100,7 @@ public final class ManualPage {
         page.append('.').append(line).append('\n');
     }
 
-    /** Text in which no line is taken for a macro. */
+    /** Appends text, and escapes each line so that roff does not read it as a macro. */
     private void text(String text) {
         text.lines().forEach(line -> page.append("\\&").append(escaped(line)).append('\n'));
     }

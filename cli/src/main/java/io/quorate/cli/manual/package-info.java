@@ -1,4 +1,4 @@
-/** Descriptions of the commands for other programs: completions of shells, and manual pages. */
+/** Generates shell completions and manual pages from the definitions of the commands. */
 @NullMarked
 package io.quorate.cli.manual;
 

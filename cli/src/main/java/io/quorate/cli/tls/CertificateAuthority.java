@@ -33,8 +33,8 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /**
- * Signs certificates for the nodes of one cluster, on the curve P-256. The authority's own key is
- * never written: anyone with a copy of it could make certificates of nodes.
+ * Signs certificates for the nodes of one cluster, on the curve P-256. The authority's private key
+ * is never stored, since anyone with a copy could issue certificates for nodes.
  */
 public final class CertificateAuthority {
 
@@ -47,7 +47,7 @@ public final class CertificateAuthority {
     private final X509Certificate certificate;
 
     /**
-     * Makes an authority with a new key.
+     * Creates an authority with a new key pair.
      *
      * @param name the authority's name, which its certificates have as their issuer
      * @param validity how long its certificates are valid, from now
@@ -68,7 +68,7 @@ public final class CertificateAuthority {
     }
 
     /**
-     * Makes a key and a certificate for a node.
+     * Creates a key and a certificate for a node, and writes both durably.
      *
      * @param certificateFile where the certificate goes, as PEM
      * @param keyFile where the key goes, as PEM in PKCS #8, readable by its owner alone
@@ -85,7 +85,7 @@ public final class CertificateAuthority {
             names[i + 1] = hostName(hosts.get(i));
         }
         builder.addExtension(Extension.subjectAlternativeName, false, new GeneralNames(names));
-        // A node accepts connections, and opens them to its peers.
+        // A node is both a TLS server and, towards its peers, a TLS client.
         builder.addExtension(
                 Extension.extendedKeyUsage,
                 false,

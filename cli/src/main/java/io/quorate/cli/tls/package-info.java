@@ -1,4 +1,4 @@
-/** Certificates that the command makes. */
+/** Creates certificates, and files for secrets. */
 @NullMarked
 package io.quorate.cli.tls;
 

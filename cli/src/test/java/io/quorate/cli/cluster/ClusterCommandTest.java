@@ -193,7 +193,7 @@ class ClusterCommandTest {
             assertThat(stale.err()).contains("not 77");
             Cli far = cluster.cluster("add", "4", "--address", "nowhere", "--voter", "--wait", "1");
             assertThat(far.exit()).isEqualTo(1);
-            assertThat(far.err()).contains("has not caught up in 1 s").contains("does it run?");
+            assertThat(far.err()).contains("has not caught up in 1 s").contains("is it running?");
             Cli gone = cluster.cluster("remove", "4");
             assertThat(gone.exit()).as(gone.err()).isZero();
             Cli after = cluster.cluster("members", "--json");

@@ -42,7 +42,7 @@ class FullDiskTest {
     }
 
     @Test
-    void isToldByEachCommandThatJudgesTheCluster() throws IOException {
+    void isReportedByEachCommandThatJudgesTheCluster() throws IOException {
         try (TestNodes cluster = TestNodes.replicated(directory, 3)) {
             String node = cluster.address(1);
             assertHealth(node, Set.of(), "healthy", ExitCode.DONE);

@@ -110,7 +110,7 @@ class StatusCommandTest {
     }
 
     @Test
-    void theLeaderTellsHowFarItsMembersAre() throws IOException {
+    void theLeaderReportsTheLagOfItsMembers() throws IOException {
         try (TestNodes cluster = TestNodes.replicated(directory, 3)) {
             String leader = cluster.address(cluster.leader());
             TestNodes.await(() -> matchedAccordingTo(leader) >= 2);

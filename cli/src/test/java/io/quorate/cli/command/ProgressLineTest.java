@@ -42,7 +42,7 @@ class ProgressLineTest {
     }
 
     @Test
-    void theBarGivesWayToLongFigures() {
+    void theBarShrinksForLongFigures() {
         new ProgressLine(err, "bytes written", true).update(5_000_000_000L, 9_000_000_000L, "");
         assertThat(written.toString()).hasSize(80).endsWith("9,000,000,000 bytes written");
     }

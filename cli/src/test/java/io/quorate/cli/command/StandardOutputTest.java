@@ -36,7 +36,7 @@ class StandardOutputTest {
             out.println("lost");
             assertThat(out.failure()).isPresent();
             assertThat(out.checkError()).isTrue();
-            assertThat(out.isLeft()).isFalse();
+            assertThat(out.wasClosedByReader()).isFalse();
         }
     }
 
@@ -52,7 +52,7 @@ class StandardOutputTest {
             assertThat(reader.waitFor()).isZero();
             assertThat(out.hasReader()).isFalse();
             assertThat(out.failure()).isEmpty();
-            assertThat(out.isLeft()).isTrue();
+            assertThat(out.wasClosedByReader()).isTrue();
         }
     }
 
@@ -66,7 +66,7 @@ class StandardOutputTest {
             out.println("x".repeat(1 << 20));
             assertThat(reader.waitFor()).isZero();
             assertThat(out.failure()).isPresent();
-            assertThat(out.isLeft()).isTrue();
+            assertThat(out.wasClosedByReader()).isTrue();
         }
     }
 }

@@ -19,7 +19,7 @@ class TableTest {
     }
 
     @Test
-    void spareColumnsGoOnlyWhereRoomIsLacking() {
+    void optionalColumnsAreDroppedOnlyIfTheTableIsTooWide() {
         assertThat(lines(23, "rate")).hasSize(3).startsWith("engine  load  rate  p99");
         assertThat(lines(22, "rate")).hasSize(3).startsWith("engine  load  p99");
     }

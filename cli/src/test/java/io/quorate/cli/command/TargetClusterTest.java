@@ -41,7 +41,7 @@ class TargetClusterTest {
     }
 
     @Test
-    void whatIsSaidMoreClearlyWins() {
+    void optionsTakePrecedenceOverVariablesAndTheDefaultFolder() {
         Map<String, String> both = Map.of(ENDPOINTS, "b:1,c:1", FOLDER, other.toString());
         assertThatThrownBy(() -> found(List.of(), null, both)).hasMessageContaining("unset one");
         assertThat(found(List.of("a:1"), null, both)).containsExactly("a:1");
@@ -68,7 +68,7 @@ class TargetClusterTest {
     }
 
     @Test
-    void clusterAtHandThatCannotBeReadIsNotPassedOver() throws IOException {
+    void anUnreadableDefaultClusterIsNotSkipped() throws IOException {
         assertThatThrownBy(
                         () ->
                                 TargetCluster.find(

@@ -10,7 +10,7 @@ class ClosedPipeWatcherTest {
 
     @Test
     @Timeout(30)
-    void whoWaitsForMoreToShowIsInterruptedWhenNobodyReads() {
+    void aWaitingCommandIsInterruptedWhenItsPipeIsClosed() {
         CountDownLatch never = new CountDownLatch(1);
         ClosedPipeWatcher watch = ClosedPipeWatcher.of(() -> false);
         assertThatThrownBy(never::await).isInstanceOf(InterruptedException.class);

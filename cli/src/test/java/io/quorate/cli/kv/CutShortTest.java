@@ -52,7 +52,7 @@ class CutShortTest extends StandaloneNode {
     }
 
     @Test
-    void aDeletionInPartsTellsThatOneIsDone() {
+    void aDeletionInPartsReportsThatAPartIsDone() {
         try (KvClient client = KvClient.create(KvClientConfig.of(List.of(nodes.address(1))))) {
             for (int part = 0; part < 3; part++) {
                 Mutation[] puts = new Mutation[5_000];
@@ -73,7 +73,7 @@ class CutShortTest extends StandaloneNode {
     }
 
     @Test
-    void anImportTellsThatAPartIsWritten() throws IOException {
+    void anImportReportsThatAPartIsWritten() throws IOException {
         Path file = directory.resolve("all.jsonl");
         Files.write(
                 file,

@@ -102,7 +102,7 @@ class KvCommandTest extends StandaloneNode {
                 .containsEntry("value", "b");
         Cli none = kv("watch", "--limit", "0");
         assertThat(none.exit()).isEqualTo(2);
-        assertThat(none.err()).contains("--limit 0 is not from 1 up");
+        assertThat(none.err()).contains("--limit 0 is less than 1");
         Cli refused = kv("watch", "--cf", "nosuch", "--from", "1");
         assertThat(refused.exit()).isEqualTo(1);
         assertThat(refused.err()).contains("there is no column family 'nosuch'");
@@ -151,7 +151,7 @@ class KvCommandTest extends StandaloneNode {
     }
 
     @Test
-    void listsAndRangesAreInOrderAndSayWhenThereIsMore() {
+    void listsAndRangesAreInOrderAndReportWhenThereIsMore() {
         for (String key : List.of("b", "a2", "a1", "c")) {
             kv("put", key, "v-" + key);
         }
@@ -224,8 +224,8 @@ class KvCommandTest extends StandaloneNode {
                         "put a", "'put' takes 2 words, not 1",
                         "read a b", "'read' takes 1 words, not 2",
                         "read-range b a", "the range ends before it begins",
-                        "read-version -1", "'-1' is no version",
-                        "read-version x", "'x' is no version",
+                        "read-version -1", "'-1' is not a version",
+                        "read-version x", "'x' is not a version",
                         "put \"a 1", "a closing quotation mark is missing",
                         "put \"a\"b 1", "a blank is missing after a closing quotation mark",
                         "put \"\\a\" 1", "'\\a' is none of");

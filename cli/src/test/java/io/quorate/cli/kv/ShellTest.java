@@ -194,7 +194,7 @@ class ShellTest extends StandaloneNode {
         }
 
         @Override
-        public boolean isTyped() {
+        public boolean isInteractive() {
             return typed;
         }
 
@@ -272,7 +272,7 @@ class ShellTest extends StandaloneNode {
     }
 
     @Test
-    void helpListsCommandsAndTellsOfEach() throws IOException {
+    void helpListsAndDescribesCommands() throws IOException {
         Cli help = piped("help");
         assertThat(help.out())
                 .contains("begin")

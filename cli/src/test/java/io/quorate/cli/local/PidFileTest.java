@@ -75,7 +75,7 @@ class PidFileTest {
     }
 
     @Test
-    void theTimeOfTheStartDecidesWhereNoCommandLineIsTold() throws IOException {
+    void theStartTimeDecidesIfTheCommandLineIsUnknown() throws IOException {
         PidFile untold = new PidFile(file, config, log, NODE, directory.resolve("proc"));
         untold.write(sleeper.toHandle());
         assertThat(untold.process()).contains(sleeper.toHandle());
@@ -115,8 +115,8 @@ class PidFileTest {
     void aProcessThatEndedDoesNotRunThoughNobodyAskedHow() throws Exception {
         Process parent =
                 new ProcessBuilder("sh", "-c", "sleep 600 & echo $!; exec sleep 600").start();
-        try (BufferedReader said = parent.inputReader()) {
-            ProcessHandle child = ProcessHandle.of(Long.parseLong(said.readLine())).orElseThrow();
+        try (BufferedReader output = parent.inputReader()) {
+            ProcessHandle child = ProcessHandle.of(Long.parseLong(output.readLine())).orElseThrow();
             assertThat(PidFile.runs(child)).isTrue();
             child.destroyForcibly();
             long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);

@@ -15,7 +15,7 @@ class ServerOutputTest {
 
     @TempDir Path directory;
 
-    private Path said(String text) throws IOException {
+    private Path output(String text) throws IOException {
         return Files.writeString(directory.resolve("node-2.log"), text);
     }
 
@@ -24,15 +24,15 @@ class ServerOutputTest {
         String stopped = "quorate: node 2 has stopped, start it again: storage failed: disk\n";
         assertThat(
                         ServerOutput.reasonOfOlderBuild(
-                                said(STARTED + stopped + "12:00 INFO node 2 has stopped\n")))
+                                output(STARTED + stopped + "12:00 INFO node 2 has stopped\n")))
                 .contains("storage failed: disk");
         assertThat(
                         ServerOutput.reasonOfOlderBuild(
-                                said(STARTED + stopped + STARTED + "12:01 INFO killed\n")))
+                                output(STARTED + stopped + STARTED + "12:01 INFO killed\n")))
                 .isEmpty();
         assertThat(
                         ServerOutput.reasonOfOlderBuild(
-                                said(STARTED + "quorate: corrupt: 1.wal at offset 0\n")))
+                                output(STARTED + "quorate: corrupt: 1.wal at offset 0\n")))
                 .contains("corrupt: 1.wal at offset 0");
         assertThat(ServerOutput.reasonOfOlderBuild(directory.resolve("none"))).isEmpty();
     }
@@ -55,7 +55,7 @@ class ServerOutputTest {
     @Test
     void onlyTheEndOfALongFileIsRead() throws IOException {
         String line = "x".repeat(99) + "\n";
-        Path file = said(line.repeat(10_000) + "a\nb\nc\nd\ne\nf\n");
+        Path file = output(line.repeat(10_000) + "a\nb\nc\nd\ne\nf\n");
         assertThat(ServerOutput.lastLines(file).lines()).containsExactly("b", "c", "d", "e", "f");
     }
 }
