@@ -40,8 +40,7 @@ class OtherClusterTest {
                             "cluster remove 1",
                             "cluster transfer-leader",
                             "cluster snapshot",
-                            "cluster backup " + directory.resolve("backup"),
-                            "bench server --seconds 0.1 --operations put")) {
+                            "cluster backup " + directory.resolve("backup"))) {
                 List<String> words = new ArrayList<>(List.of(command.split(" ")));
                 words.addAll(List.of("--dir", folder.toString()));
                 Cli refused = Cli.run(words.toArray(new String[0]));
