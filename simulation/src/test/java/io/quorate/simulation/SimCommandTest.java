@@ -72,7 +72,7 @@ class SimCommandTest {
     }
 
     @Test
-    void aSearchThatFindsSomethingTellsTheSchedule() {
+    void aSearchThatFindsAViolationPrintsTheSchedule() {
         Ran ran = run("sim", "--engine", "canary", "--exhaustive");
         assertThat(ran.exit).isEqualTo(1);
         assertThat(ran.out)

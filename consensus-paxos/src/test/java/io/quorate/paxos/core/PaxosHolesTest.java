@@ -70,7 +70,7 @@ class PaxosHolesTest {
     }
 
     @Test
-    void aLeaderTellsWhichPeersNeverAnsweredAndHowLongOthersAreSilent() {
+    void aLeaderReportsWhichPeersNeverRespondedAndHowLongOthersAreSilent() {
         Bench bench = Bench.of(3);
         long seq = leadWith(bench, 1);
         accepts(bench, seq, 2);
@@ -157,7 +157,7 @@ class PaxosHolesTest {
 
     /** Others decide without this node, so that it would take values as long as there are any. */
     @Test
-    void anAcceptorWhoseDiskHasNoRoomTakesNoMoreThanItCanHold() {
+    void anAcceptorWhoseDiskIsFullTakesNoMoreThanItCanHold() {
         Bench bench = Bench.of(3);
         String large = "x".repeat(9_000);
         for (int slot = 1; slot <= 20; slot++) {
@@ -175,7 +175,7 @@ class PaxosHolesTest {
     }
 
     @Test
-    void aLeaderWhoseDiskHasNoRoomProposesNoMoreThanItCanHold() {
+    void aLeaderWhoseDiskIsFullProposesNoMoreThanItCanHold() {
         Bench bench = Bench.of(3);
         long ballot = bench.lead();
         for (int i = 1; i <= 20; i++) {

@@ -96,7 +96,7 @@ class PaxosMembersTest {
     }
 
     @Test
-    void quorumThatIsToldIsThatOfTheVotersInForce() {
+    void theReportedQuorumIsThatOfTheCurrentVoters() {
         assertThat(Bench.of(3).core.quorum()).isEqualTo("majority");
         assertThat(Bench.of(4).core.quorum()).isEqualTo("simple:3,2");
     }
@@ -177,7 +177,7 @@ class PaxosMembersTest {
     }
 
     @Test
-    void aChangeThatStartsFromOtherMembersThanAreInForceIsRefused() {
+    void aChangeThatStartsFromOutdatedMembersIsRefused() {
         Bench bench = Bench.of(3);
         lead(bench);
         change(bench, 5, Bench.voter(1), Bench.voter(2));
@@ -206,7 +206,7 @@ class PaxosMembersTest {
     }
 
     @Test
-    void aSecondChangeIsRefusedWhileOneIsUnderWay() {
+    void aSecondChangeIsRefusedWhileOneIsInProgress() {
         Bench bench = Bench.of(3);
         lead(bench);
         change(bench, 0, Bench.voter(1), Bench.voter(2));
@@ -275,7 +275,7 @@ class PaxosMembersTest {
     }
 
     @Test
-    void aNodeThatMayNotLeadAndHearsNoLeaderTellsTheVotersItsPosition() {
+    void aNodeThatMayNotLeadAndHasNoLeaderSendsTheVotersItsPosition() {
         Bench bench = Bench.of(3);
         Value pair = members(Bench.voter(2), Bench.voter(3));
         bench.receive(N2, new Learned(List.of(new Item(1, B2, 0, pair)), 1)).sync();
@@ -335,7 +335,7 @@ class PaxosMembersTest {
     }
 
     @Test
-    void aCandidateThatHearsOfNewerMembersAsksThese() {
+    void aCandidateThatLearnsOfNewerMembersAsksThem() {
         Bench bench = Bench.of(3);
         long ballot = bench.campaign();
         bench.take();
@@ -354,7 +354,7 @@ class PaxosMembersTest {
     }
 
     @Test
-    void aCandidateThatDoesNotVoteAnyMoreGivesUp() {
+    void aCandidateThatIsNoLongerAVoterStopsCampaigning() {
         Bench bench = Bench.of(3);
         long ballot = bench.campaign();
         Configuration next =
@@ -366,7 +366,7 @@ class PaxosMembersTest {
     }
 
     @Test
-    void aProbeOfANodeThatMissedAChangeIsRefusedAndTellsIt() {
+    void aProbeOfANodeThatMissedAChangeIsRefusedAndTheNodeIsInformed() {
         Bench bench = Bench.of(3);
         Value next = members(Bench.voter(1), Bench.voter(2), Bench.voter(3), Bench.learner(4));
         bench.receive(N2, new Learned(List.of(new Item(1, B2, 0, next)), 1)).sync().take();
@@ -379,7 +379,7 @@ class PaxosMembersTest {
     }
 
     @Test
-    void membersThatDoNotFollowTheOnesInForceStopTheNode() {
+    void membersThatDoNotFollowTheCurrentOnesStopTheNode() {
         Bench bench = Bench.of(3);
         Value next = members(7, "majority", Bench.voter(1), Bench.voter(2));
         assertThatThrownBy(
@@ -408,7 +408,7 @@ class PaxosMembersTest {
 
     /** New voters need not have accepted the slots before their configuration. */
     @Test
-    void aQuorumReadSeesWhatWasChosenBeforeItsVotersWereInForce() {
+    void aQuorumReadSeesWhatWasChosenBeforeItsVotersTookEffect() {
         Bench bench = Bench.of(3);
         Value next = members(Bench.voter(4), Bench.voter(5));
         bench.receive(N2, new Learned(List.of(new Item(1, B2, 0, next)), 1)).sync();
@@ -457,7 +457,7 @@ class PaxosMembersTest {
     }
 
     @Test
-    void aSnapshotTellsTheMembersAtItsPosition() {
+    void aSnapshotHoldsTheMembersAtItsPosition() {
         Bench bench = Bench.of(3);
         Value next = members(Bench.voter(1), Bench.voter(2), Bench.learner(4));
         bench.receive(N2, new Learned(List.of(new Item(1, B2, 0, value("a"))), 1));

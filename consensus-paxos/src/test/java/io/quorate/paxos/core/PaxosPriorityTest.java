@@ -287,7 +287,7 @@ class PaxosPriorityTest {
     }
 
     @Test
-    void aTransferToANodeThatNeverLeadsIsRefusedAtOnceAndSaysWhy() {
+    void aTransferToANodeThatNeverLeadsIsRefusedAtOnceWithTheReason() {
         Bench bench = Bench.of(3);
         long ballot = lead(bench);
         bench.receive(N3, new Accepted(ballot, 99, List.of(), 1, 0, false));
@@ -298,7 +298,7 @@ class PaxosPriorityTest {
     }
 
     @Test
-    void aTransferEndsWhenItsTargetSaysThatItNeverLeads() {
+    void aTransferEndsWhenItsTargetReportsThatItNeverLeads() {
         Bench bench = Bench.of(3);
         long ballot = lead(bench);
         bench.transfer(9, N3);

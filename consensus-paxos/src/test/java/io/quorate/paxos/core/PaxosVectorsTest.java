@@ -170,7 +170,7 @@ class PaxosVectorsTest {
     }
 
     @Test
-    void v12ACommitSaysNothingOfAValueFromAnotherBallot() {
+    void v12ACommitDoesNotCoverAValueFromAnotherBallot() {
         Bench bench = Bench.of(3).receive(N2, accept(B2, item(1, B2, "a"), item(2, B2, "b")));
         bench.receive(N2, accept(B4, item(1, B4, "a"))).sync();
         bench.receive(N2, new Accept(B4, 2, 0, 2, List.of()));
@@ -229,7 +229,7 @@ class PaxosVectorsTest {
     }
 
     @Test
-    void v19AProbeIsRefusedWhileALeaderIsHeardAndChangesNothing() {
+    void v19AProbeIsRefusedWhileALeaderIsAliveAndChangesNothing() {
         Bench bench = Bench.of(3).receive(N2, accept(B2)).sync();
         bench.take();
         bench.receive(N3, new Probe(B5, 0));

@@ -87,7 +87,7 @@ class SlotMemoryTest {
     }
 
     @Test
-    void noValueIsKeptForAPeerThatIsNotHeardOf() {
+    void noValueIsKeptForASilentPeer() {
         leadAndPropose();
         answer(Bench.N2, newest());
         for (int i = 0; i <= ELECTION_TICKS + 2; i++) {

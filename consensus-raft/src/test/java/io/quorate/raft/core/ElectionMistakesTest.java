@@ -69,7 +69,7 @@ class ElectionMistakesTest {
     }
 
     @Test
-    void aFollowerThatLacksEntriesStillHearsOfItsLeader() {
+    void aFollowerThatLacksEntriesStillRecognizesItsLeader() {
         TestNode node = careful().following(2, 1, 0, 1).tick(1);
         for (int i = 0; i < 5 * ELECTION_MAX; i++) {
             node.tick(1).receive(2, append(1, 9, 1, 0));
@@ -79,14 +79,14 @@ class ElectionMistakesTest {
     }
 
     @Test
-    void aLeaderThatHearsNobodyStepsDown() {
+    void aLeaderWithoutContactToAnyPeerStepsDown() {
         TestNode node = TestNode.of(3, TestNode.config(false, true)).leadAndCommit();
         node.tick(ELECTION_MAX + 1);
         assertThat(node.role()).isEqualTo("follower");
     }
 
     @Test
-    void aLeaderWhoseDiskStandsStillStepsDownAlsoIfAllHearOfIt() {
+    void aLeaderWhoseDiskStallsStepsDownEvenIfItReachesAllPeers() {
         TestNode node = TestNode.of(3).leadAndCommit().propose(1, "a");
         for (int i = 0; i < 150; i++) {
             node.tick(HEARTBEAT);

@@ -64,7 +64,7 @@ class LogMemoryTest {
     }
 
     @Test
-    void nobodyWaitsForAPeerThatIsNotHeardOfWhichIsServedFromTheLogLater() {
+    void nobodyWaitsForASilentPeerWhichIsServedFromTheLogLater() {
         TestNode node = leader();
         AppendEntries missed = node.lastAppendTo(3);
         for (int i = 0; i < TestNode.ELECTION_MIN; i++) {

@@ -85,7 +85,7 @@ class RaftPaperTest {
         }
 
         @Test
-        void aFollowerThatHearsOfNobodyIncrementsItsTermVotesForItselfAndAsksAllOthers() {
+        void aFollowerThatTimesOutIncrementsItsTermVotesForItselfAndAsksAllOthers() {
             TestNode node = TestNode.of(5).tick(TestNode.ELECTION_MAX);
             assertThat(node.role()).isEqualTo("candidate");
             assertThat(node.raft.term()).isEqualTo(1);
@@ -95,7 +95,7 @@ class RaftPaperTest {
         }
 
         @Test
-        void aCandidateWithAMajorityBecomesLeaderAndTellsAllAtOnce() {
+        void aCandidateWithAMajorityBecomesLeaderAndAnnouncesItAtOnce() {
             TestNode node = TestNode.of(5).tick(TestNode.ELECTION_MAX).durable().forget();
             node.receive(2, new RequestVoteReply(1, true));
             assertThat(node.role()).isEqualTo("candidate");
@@ -115,7 +115,7 @@ class RaftPaperTest {
         }
 
         @Test
-        void aVoterThatSaysYesTwiceCountsOnce() {
+        void aVoteThatIsGrantedTwiceCountsOnce() {
             TestNode node = TestNode.of(5).tick(TestNode.ELECTION_MAX).durable();
             node.receive(2, new RequestVoteReply(1, true))
                     .receive(2, new RequestVoteReply(1, true));
@@ -156,7 +156,7 @@ class RaftPaperTest {
         }
 
         @Test
-        void aCandidateThatHearsOfALeaderOfItsTermFollows() {
+        void aCandidateFollowsALeaderOfItsOwnTerm() {
             TestNode node = TestNode.of(3).tick(TestNode.ELECTION_MAX);
             node.receive(2, append(1, 0, 0, 0));
             assertThat(node.role()).isEqualTo("follower");
@@ -164,7 +164,7 @@ class RaftPaperTest {
         }
 
         @Test
-        void aCandidateThatHearsOfALeaderOfAnOlderTermGoesOn() {
+        void aCandidateIgnoresALeaderOfAnOlderTerm() {
             TestNode node = TestNode.of(3).tick(TestNode.ELECTION_MAX).durable();
             node.tick(TestNode.ELECTION_MAX).receive(2, append(1, 0, 0, 0));
             assertThat(node.role()).isEqualTo("candidate");
@@ -286,7 +286,7 @@ class RaftPaperTest {
         }
 
         @Test
-        void aFollowerCommitsAsTheLeaderSaysButOnlyWhatThisMessageVouchesFor() {
+        void aFollowerCommitsUpToTheLeadersIndexButOnlyWhatTheMessageVerifies() {
             TestNode node = TestNode.of(3).following(2, 2, 0, 1, 1, 2, 2);
             node.receive(3, append(3, 1, 1, 4));
             assertThat(node.raft.commitIndex()).isEqualTo(1);
@@ -506,14 +506,14 @@ class RaftPaperTest {
         }
 
         @Test
-        void whileOneChangeIsUnderWayAnotherIsRefused() {
+        void whileOneChangeIsInProgressAnotherIsRefused() {
             TestNode node = TestNode.of(3).leadAndCommit();
             node.change(9, 0, TestNode.members(2)).change(10, 0, TestNode.members(2));
             assertThat(node.effects.refused.get(10L)).isInstanceOf(ConsensusError.Overloaded.class);
         }
 
         @Test
-        void aNodeThatHearsFromALeaderIgnoresCandidates() {
+        void aNodeInContactWithALeaderIgnoresCandidates() {
             TestNode node = TestNode.of(3, TestNode.config(true, true)).following(2, 1, 1, 1);
             node.receive(3, vote(9, 9, 9));
             assertThat(node.raft.term()).isEqualTo(1);

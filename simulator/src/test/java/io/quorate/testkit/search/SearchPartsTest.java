@@ -46,7 +46,7 @@ class SearchPartsTest {
     }
 
     @Test
-    void hashesTellOrderAndEndOfStates() {
+    void hashesDependOnTheOrderAndLengthOfStates() {
         Set<Hash.Value> values = new HashSet<>();
         values.add(ClusterState.hash(new int[] {1, 2, 3}).value());
         values.add(ClusterState.hash(new int[] {2, 1, 3}).value());

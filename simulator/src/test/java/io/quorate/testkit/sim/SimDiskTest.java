@@ -152,7 +152,7 @@ class SimDiskTest {
     }
 
     @Test
-    void saysThatItIsFullUntilTheNextLife() throws IOException {
+    void staysFullUntilTheNextBoot() throws IOException {
         DiskFile file = disk.open("f", true);
         disk.failAtRandom(new DiskFaults(0, 0, 0, 1));
         assertThatThrownBy(() -> write(file, 0, "abc")).hasMessageContaining("no space left");

@@ -25,7 +25,7 @@ class ReplayTest {
     }
 
     @Test
-    void tellingTheStoryDoesNotChangeIt() {
+    void tracingAWorldDoesNotChangeIt() {
         for (long seed = FIRST; seed < FIRST + 5; seed++) {
             assertThat(ToySimulation.of(ToyBug.NONE).trace(seed, 100).hash())
                     .isEqualTo(ToySimulation.of(ToyBug.NONE).run(seed).hash());
