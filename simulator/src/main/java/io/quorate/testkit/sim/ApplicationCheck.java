@@ -1,6 +1,7 @@
 package io.quorate.testkit.sim;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.ConsensusEngine;
 import io.quorate.api.Decision;
 import io.quorate.api.NodeId;
 import io.quorate.api.StateMachine;
@@ -14,6 +15,8 @@ import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -58,19 +61,41 @@ final class ApplicationCheck {
         return Oracle.command(operation, 0).concat(application.command(random, nowMillis));
     }
 
-    /** Creates the application's state machine for one process, from its durable state. */
-    Replica replica(NodeId node, Image durable) {
-        Replica replica = new Replica(node);
-        replica.restore(durable);
+    /** The result of a command that some node has applied. */
+    Bytes resultAt(long position) {
+        return Objects.requireNonNull(byPosition.get(position)).result();
+    }
+
+    Optional<String> pendingGoal() {
+        return application instanceof SimServer server ? server.pendingGoal() : Optional.empty();
+    }
+
+    /** Creates the application's part of one process, from its durable state. */
+    Replica replica(SimProcess process, SimCluster cluster) {
+        Optional<SimServer.Instance> server =
+                application instanceof SimServer code
+                        ? Optional.of(code.boot(new SimHost(process, cluster)))
+                        : Optional.empty();
+        Replica replica = new Replica(process.id(), server);
+        replica.restore(process.durableState().application());
         return replica;
     }
 
     final class Replica {
         private final NodeId node;
-        private final StateMachine machine = application.newMachine();
+        private final Optional<SimServer.Instance> server;
+        private final StateMachine machine;
 
-        private Replica(NodeId node) {
+        private Replica(NodeId node, Optional<SimServer.Instance> server) {
             this.node = node;
+            this.server = server;
+            this.machine =
+                    server.map(SimServer.Instance::machine).orElseGet(application::newMachine);
+        }
+
+        void onEngineStarted(ConsensusEngine engine, SimWorkload workload) {
+            server.ifPresent(
+                    code -> code.start(new ServerEngine(engine, workload, ApplicationCheck.this)));
         }
 
         void restore(Image image) {

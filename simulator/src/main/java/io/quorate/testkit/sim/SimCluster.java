@@ -284,7 +284,11 @@ final class SimCluster {
                 return false;
             }
         }
-        return workload.isDone() && operator.isDone();
+        return workload.isDone() && operator.isDone() && pendingGoal().isEmpty();
+    }
+
+    private Optional<String> pendingGoal() {
+        return world.application == null ? Optional.empty() : world.application.pendingGoal();
     }
 
     /** Checks that the history that the clients recorded is linearizable. */
@@ -313,6 +317,8 @@ final class SimCluster {
             text.append("; node ").append(node.id()).append(": ");
             text.append(process == null ? "is down" : process.explain());
         }
+        pendingGoal()
+                .ifPresent(goal -> text.append("; the servers have not reached: ").append(goal));
         return text.toString();
     }
 }

@@ -30,12 +30,12 @@ final class SimMachine implements StateMachine {
             SimProcess process,
             SimRandom random,
             double flushShare,
-            @Nullable ApplicationCheck check) {
+            ApplicationCheck.@Nullable Replica application) {
         this.process = process;
         this.random = random;
         this.flushShare = flushShare;
         this.state = process.durableState();
-        this.application = check == null ? null : check.replica(process.id(), state.application());
+        this.application = application;
     }
 
     MachineState state() {

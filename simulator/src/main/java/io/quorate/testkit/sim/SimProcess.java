@@ -35,6 +35,7 @@ final class SimProcess {
     private final SimNode node;
     private final SimRandom random;
     private final SimLanes lanes;
+    private final ApplicationCheck.@Nullable Replica application;
     private final SimMachine machine;
     private final SimTransport transport;
 
@@ -52,10 +53,11 @@ final class SimProcess {
         this.node = node;
         this.random = random;
         this.lanes = new SimLanes(this, world, random.split("lanes"));
-        this.machine =
-                new SimMachine(
-                        this, random.split("machine"), world.swarm.flushShare, world.application);
         this.transport = new SimTransport(this, cluster.network(), cluster.members().members());
+        this.application =
+                world.application == null ? null : world.application.replica(this, cluster);
+        this.machine =
+                new SimMachine(this, random.split("machine"), world.swarm.flushShare, application);
     }
 
     NodeId id() {
@@ -97,6 +99,11 @@ final class SimProcess {
 
     MachineState machineState() {
         return machine.state();
+    }
+
+    /** How often a node has booted, which is how often its peers have connected to it. */
+    int bootsOf(NodeId id) {
+        return cluster.node(id.value() - 1).boots();
     }
 
     /** Whether an engine runs on a node. */
@@ -145,6 +152,9 @@ final class SimProcess {
             transport.start();
             running = true;
             repairs.onEngineStarted(this, engine);
+            if (application != null) {
+                application.onEngineStarted(engine, cluster.workload());
+            }
         } catch (ConsensusException e) {
             if (repairs.covers(node) && e.error() instanceof ConsensusError.Corrupt damage) {
                 if (storage != null) {

@@ -120,7 +120,7 @@ final class SimTransport implements Transport {
                 0,
                 0,
                 0,
-                1,
+                process.bootsOf(peer.id()),
                 0,
                 Optional.empty());
     }

@@ -97,11 +97,16 @@ final class SimWorkload {
     void proposeUnwatched(SimProcess at) {
         ConsensusEngine engine = at.engineInUse();
         if (engine != null) {
-            int operation = oracle.invoke();
-            history.write(Registers.of(operation), Registers.value(operation));
-            oracle.leaveOpen(operation);
-            engine.propose(command(operation, Integer.BYTES));
+            engine.propose(command(beginUnwatched(), Integer.BYTES));
         }
+    }
+
+    /** Numbers a write whose outcome no simulated client waits for. */
+    int beginUnwatched() {
+        int operation = oracle.invoke();
+        history.write(Registers.of(operation), Registers.value(operation));
+        oracle.leaveOpen(operation);
+        return operation;
     }
 
     private Bytes command(int operation, int bytes) {

@@ -84,6 +84,11 @@ public final class Simulation<M> {
         return new Simulation<>(options, cores, codec, invariants, changes, applications, records);
     }
 
+    /** The same protocol in worlds of other options. */
+    public Simulation<M> withOptions(SimOptions others) {
+        return new Simulation<>(others, cores, codec, invariants, changes, applications, format);
+    }
+
     /** Returns this simulation with these faults in every world, at their highest rates. */
     public Simulation<M> harshly(Set<Fault> faults) {
         return new Simulation<>(

@@ -1,0 +1,51 @@
+package io.quorate.testkit.sim;
+
+import io.quorate.api.NodeId;
+import io.quorate.api.Transport;
+import java.util.concurrent.TimeUnit;
+
+/** The simulated process in which a {@link SimServer.Instance} runs. */
+public final class SimHost {
+    private final SimProcess process;
+    private final SimCluster cluster;
+    private final SimLanes lanes;
+
+    SimHost(SimProcess process, SimCluster cluster) {
+        this.process = process;
+        this.cluster = cluster;
+        this.lanes = new SimLanes(process, cluster.world(), process.random().split("server"));
+    }
+
+    public NodeId id() {
+        return process.id();
+    }
+
+    /** The transport that the engine uses too. Listen on a group other than 0. */
+    public Transport transport() {
+        return process.transport();
+    }
+
+    /** Runs a task after a delay by this node's clock, unless the process has ended by then. */
+    public void after(long delayNanos, Runnable task) {
+        lanes.loopAfter(delayNanos, task);
+    }
+
+    /** The monotonic clock of this node, which may run fast or slow. */
+    public long nanoTime() {
+        return lanes.nanoTime();
+    }
+
+    /** The true time since the world began. */
+    public long worldMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(cluster.world().timeline.now());
+    }
+
+    public boolean haveFaultsStopped() {
+        return cluster.haveFaultsStopped();
+    }
+
+    /** Shuts the process down after the running task. Its node boots again. */
+    public void restart() {
+        cluster.world().timeline.after(1, process::stop);
+    }
+}

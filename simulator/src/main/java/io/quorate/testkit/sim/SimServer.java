@@ -1,0 +1,32 @@
+package io.quorate.testkit.sim;
+
+import io.quorate.api.ConsensusEngine;
+import io.quorate.api.StateMachine;
+import java.util.Optional;
+
+/**
+ * An application whose nodes also run code beside the engine: timers, messages of their own, and
+ * proposals. That code crashes, pauses and loses messages with its node. Pass it to {@link
+ * Simulation#running}; {@link #newMachine} then creates only the reference machine.
+ */
+public interface SimServer extends SimApplication {
+
+    /** Creates the code of one process, before its engine exists. */
+    Instance boot(SimHost host);
+
+    /**
+     * What the servers have yet to achieve; empty if nothing. The world fails unless this becomes
+     * empty within the time of convergence after the faults stop.
+     */
+    Optional<String> pendingGoal();
+
+    /** The code of one process. An exception that it throws fails the world. */
+    interface Instance {
+
+        /** An empty state machine in memory. The simulator restores the node's durable state. */
+        StateMachine machine();
+
+        /** Called once the engine and the transport have started. */
+        void start(ConsensusEngine engine);
+    }
+}
