@@ -1,0 +1,265 @@
+package io.quorate.server.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
+import io.quorate.api.NodeId;
+import io.quorate.api.Settings;
+import io.quorate.api.StateMachine;
+import io.quorate.kv.KvCommand;
+import io.quorate.kv.KvCommandCodec;
+import io.quorate.kv.KvLimits;
+import io.quorate.kv.KvOperation;
+import io.quorate.kv.KvOutcome;
+import io.quorate.kv.KvStore;
+import io.quorate.kv.KvStoreContext;
+import io.quorate.kv.KvStoreProvider;
+import io.quorate.kv.program.Keyspace;
+import io.quorate.kv.program.KvProgram;
+import io.quorate.kv.program.ProgramContext;
+import io.quorate.kv.program.Programs;
+import io.quorate.kv.state.KeptWindow;
+import io.quorate.kv.state.KvStateMachine;
+import io.quorate.kv.state.VersionedStore;
+import io.quorate.server.config.NodeConfig;
+import io.quorate.testkit.sim.SimHost;
+import io.quorate.testkit.sim.SimRandom;
+import io.quorate.testkit.sim.SimServer;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.IntFunction;
+
+/**
+ * The servers of one simulated world, with the troubles that its seed draws: a wrong clock, full
+ * disks, a replica with a wrong state, and a rolling upgrade to a build with more features.
+ *
+ * <p>Safety: no command carries the time of the wrong clock; no node meets a feature that it lacks;
+ * no sound replica is found diverged. Liveness is in {@link #pendingGoal}.
+ */
+final class ServerWorld implements SimServer {
+    static final long START_MILLIS = 1_700_000_000_000L;
+    static final KeptWindow WINDOW = new KeptWindow(10, 1 << 12);
+    static final String PROGRAM = "versioned";
+
+    private static final long HOUR_MILLIS = 3_600_000;
+
+    /** Monotonic clocks that run fast advance the group's time too, but far less than an hour. */
+    private static final long DRIFT_MILLIS_MAX = 60_000;
+
+    /** A position at which the state is old enough for its upgrade. */
+    private static final long UPGRADE_POSITION = 1_100;
+
+    private static final Programs OLD_BUILD = Programs.of(new Versioned(1));
+    private static final Programs NEW_BUILD = Programs.of(new Versioned(1), new Versioned(2));
+
+    /** Replies with its version. */
+    private record Versioned(int version) implements KvProgram {
+        @Override
+        public String name() {
+            return PROGRAM;
+        }
+
+        @Override
+        public Bytes run(ProgramContext context, List<Bytes> arguments) {
+            return Bytes.utf8(Integer.toString(version));
+        }
+    }
+
+    private final int size;
+    private final IntFunction<NodeConfig> configs;
+    private final SimRandom random;
+    private final NodeId wrongClock;
+    private final long clockErrorMillis;
+    private final Set<NodeId> upgraded = new HashSet<>();
+    private final Set<NodeId> fullDisks = new HashSet<>();
+    private final Map<NodeId, SimulatedNode> nodes = new TreeMap<>();
+    private final Set<String> seen;
+    private Optional<NodeId> wrongState;
+    private SimHost lastHost;
+    private boolean writesWork;
+    private boolean usesNewProgram;
+
+    /**
+     * Draws a world.
+     *
+     * @param seen collects what has happened, for the test's check of coverage
+     */
+    ServerWorld(long seed, int size, IntFunction<NodeConfig> configs, Set<String> seen) {
+        this.size = size;
+        this.configs = configs;
+        this.seen = seen;
+        this.random = new SimRandom(seed).split("servers");
+        this.wrongClock = anyNode();
+        this.clockErrorMillis = random.chance(0.7) ? HOUR_MILLIS : -HOUR_MILLIS;
+        this.wrongState = random.chance(0.4) ? Optional.of(anyNode()) : Optional.empty();
+        for (int count = random.below(size + 1); count > 0; count--) {
+            fullDisks.add(anyNode());
+        }
+    }
+
+    private NodeId anyNode() {
+        return NodeId.of(1 + random.below(size));
+    }
+
+    SimRandom random() {
+        return random;
+    }
+
+    long clockErrorMillis(NodeId node) {
+        return node.equals(wrongClock) ? clockErrorMillis : 0;
+    }
+
+    /** Disks fill up after the first seconds, so that keys with deadlines exist by then. */
+    boolean isDiskFull(NodeId node) {
+        return lastHost.worldMillis() > 3_000 && fullDisks.contains(node);
+    }
+
+    @Override
+    public Instance boot(SimHost host) {
+        lastHost = host;
+        NodeId id = host.id();
+        if (random.chance(0.7)) {
+            upgraded.add(id);
+        }
+        KvStore data =
+                wrongState.equals(Optional.of(id)) ? withWrongDigests(emptyStore()) : emptyStore();
+        SimulatedNode node =
+                new SimulatedNode(
+                        this,
+                        host,
+                        configs.apply(id.value()),
+                        data,
+                        upgraded.contains(id) ? NEW_BUILD : OLD_BUILD,
+                        upgraded.contains(id));
+        nodes.put(id, node);
+        return node;
+    }
+
+    private static KvStore emptyStore() {
+        KvStoreProvider memory = KvStoreProvider.all().named("memory");
+        return memory.open(
+                new KvStoreContext(
+                        Path.of("unused"), KvLimits.DEFAULT, false, Settings.defaults(memory)));
+    }
+
+    /** Only digests read a view, so the simulator's own comparison of the replicas still holds. */
+    private static KvStore withWrongDigests(KvStore store) {
+        return (KvStore)
+                Proxy.newProxyInstance(
+                        KvStore.class.getClassLoader(),
+                        new Class<?>[] {KvStore.class},
+                        (proxy, method, arguments) ->
+                                method.invoke(
+                                        method.getName().equals("view") ? emptyStore() : store,
+                                        arguments));
+    }
+
+    @Override
+    public StateMachine newMachine() {
+        return new KvStateMachine(new VersionedStore(emptyStore(), WINDOW, NEW_BUILD));
+    }
+
+    @Override
+    public Bytes command(SimRandom draws, long nowMillis) {
+        KvOperation put =
+                new KvOperation.Put(
+                        "default", Bytes.utf8("plain"), Bytes.utf8("v" + draws.below(100)));
+        return KvCommandCodec.encode(
+                new KvCommand(
+                        new KvCommand.Write(put), Optional.empty(), START_MILLIS + nowMillis));
+    }
+
+    @Override
+    public Optional<String> decided(Bytes encoded, Bytes result) {
+        KvCommand command = KvCommandCodec.decode(encoded);
+        if (command.timeMillis() > START_MILLIS + lastHost.worldMillis() + DRIFT_MILLIS_MAX) {
+            return Optional.of("a wrong clock has advanced the group's time: " + command);
+        }
+        if (command.action() instanceof KvCommand.Tick) {
+            seen.add("expiry");
+        }
+        if (command.action() instanceof KvCommand.Run run && run.program().version() == 2) {
+            seen.add(run.program().name());
+            if (upgraded.size() < size) {
+                return Optional.of(
+                        run.program() + " is used, but only nodes " + upgraded + " have it");
+            }
+        }
+        return Optional.empty();
+    }
+
+    void diverged(NodeId node) {
+        assertThat(wrongState).as("the replica with a wrong state").contains(node);
+        wrongState = Optional.empty();
+        seen.add("divergence");
+    }
+
+    /**
+     * Records the outcome of a client's call at a node. An operator frees the disks at the first
+     * refusal.
+     */
+    void answered(SimHost at, KvOutcome.Replied reply, Throwable failure) {
+        if (!at.haveFaultsStopped()) {
+            return;
+        }
+        if (failure == null) {
+            usesNewProgram |= reply.reply().equals(Bytes.utf8("2"));
+            writesWork |= !fullDisks.contains(at.id()) && fullDisks.size() <= size / 2;
+            if (writesWork && !fullDisks.isEmpty()) {
+                seen.add("writes beside a full disk");
+            }
+        } else if (failure.getCause() instanceof ConsensusException refusal
+                && refusal.error() instanceof ConsensusError.DiskFull
+                && fullDisks.size() > size / 2) {
+            fullDisks.clear();
+            seen.add("refusal for full disks");
+        }
+    }
+
+    /** The goals that only more writes bring about. */
+    private Optional<String> goalOfWrites() {
+        boolean allUpgraded = upgraded.size() == size;
+        if (!writesWork) {
+            return Optional.of("a write at a leader with space, or a refusal; full: " + fullDisks);
+        }
+        if (wrongState.isPresent()) {
+            return Optional.of("node " + wrongState.get() + " finds that it has diverged");
+        }
+        if (allUpgraded && !usesNewProgram) {
+            return Optional.of("the new version of the program is used");
+        }
+        boolean isUpgradeDue =
+                allUpgraded
+                        || nodes.values().stream()
+                                .allMatch(
+                                        node -> node.store().appliedPosition() < UPGRADE_POSITION);
+        return isUpgradeDue && nodes.values().stream().noneMatch(node -> node.store().isUpgraded())
+                ? Optional.of("the state is upgraded, or old enough for that")
+                : Optional.empty();
+    }
+
+    boolean needsWrites() {
+        return goalOfWrites().isPresent();
+    }
+
+    @Override
+    public Optional<String> pendingGoal() {
+        if (nodes.values().stream()
+                .anyMatch(node -> node.store().programs().deadlines().next() != Keyspace.NEVER)) {
+            return Optional.of("all keys with a deadline have expired");
+        }
+        if (Math.abs(nodes.get(wrongClock).clockAheadMillis().orElse(0) - clockErrorMillis)
+                > DRIFT_MILLIS_MAX) {
+            return Optional.of("node " + wrongClock + " knows that its clock is wrong");
+        }
+        return goalOfWrites();
+    }
+}
