@@ -18,44 +18,45 @@ record PlantedMistake(String name, String file, String right, String wrong) {
             in("GenerationMachine", "a state that is closed moves on")
                     .was("if (isOpen()) { state.skipTo(position); }")
                     .is("state.skipTo(position);"),
-            in("GenerationMachine", "a change that was called off keeps the generation closed")
-                    .was("closing = null; listener.reopened(present, reopen.reason());")
-                    .is("listener.reopened(present, reopen.reason());"),
+            in("GenerationMachine", "a change that was cancelled keeps the generation closed")
+                    .was("closing = null; listener.reopened(closed, reopen.reason());")
+                    .is("listener.reopened(closed, reopen.reason());"),
             in("GenerationMachine", "the next generation begins where the last command was")
                     .was("position, lastCommand, open.versions()")
                     .is("lastCommand, lastCommand, open.versions()"),
-            in("Stage", "a command without effect is reported as decided")
+            in("RunningGeneration", "a command without effect is reported as decided")
                     .was("if (decided.result().equals(Seal.VOID))")
                     .is("if (decided.result().isEmpty())"),
-            in("Stage", "the engine before allows reads")
+            in("RunningGeneration", "the engine before allows reads")
                     .was("result instanceof ReadResult.Ready && machine.isOver()")
                     .is("result == null"),
-            in("Succession", "an engine begins with a state that was set back")
-                    .was("return GenerationMachine.isWhole(state.lastApplied(), generation);")
-                    .is("return generation.number() > 0;"),
-            in("Succession", "the generation before is given up at once")
-                    .was("if (!hasSnapshot(present)) { takeSnapshot(")
-                    .is("if (present.number() == 0) { takeSnapshot("),
+            in("Succession", "an engine begins with a state that was rolled back")
+                    .was("GenerationMachine.containsHistory(state.lastApplied(), generation);")
+                    .is("generation.number() > 0;"),
+            in("Retirement", "the previous generation is dropped at once")
+                    .was("factory.stores().snapshotOf(active.generation()).isEmpty()")
+                    .is("active.generation().number() == 0"),
             in("Succession", "a generation counts before its storage is complete")
-                    .was("site.lay(next); note(chain.followedBy(next));")
-                    .is("note(chain.followedBy(next)); site.lay(next);"),
-            in("Succession", "a node does not note that a generation has begun")
-                    .was("note(chain.followedBy(next));")
-                    .is("chain = chain.followedBy(next);"),
+                    .was("createStorage(target);")
+                    .is(
+                            "chain.followedBy(target).writeTo(factory.stores()); createStorage(target);"),
+            in("Succession", "a node does not record that a generation has begun")
+                    .was("store(chain.followedBy(target));")
+                    .is("chain = chain.followedBy(target);"),
             in("Succession", "a storage loses the name of its first engine")
-                    .was("note(chain);")
+                    .was("store(chain);")
                     .is(""),
-            in("Succession", "the members of the question are kept")
+            in("SealProposer", "the members of the precheck are kept")
                     .was("closing.position(), status.membership().members(), status")
                     .is(
                             "closing.position(), closing.order().asked().stream().map(id ->"
                                     + " Member.voter(id, \"sim:\" + id)).toList(), status"),
-            in("Site", "a snapshot that was received is replaced by an empty one")
+            in("GenerationFactory", "a snapshot that was received is replaced by an empty one")
                     .was("if (snapshots.current().isEmpty()) {")
                     .is("if (generation.start() > 0) {"),
-            in("Exchange", "a node with another engine never learns of it")
-                    .was("others.forEach(node -> send(node, where));")
-                    .is(""),
+            in("GenerationCatchUp", "a node with another engine never learns of it")
+                    .was("transfer == null && mayBeBehind")
+                    .is("false"),
         };
     }
 

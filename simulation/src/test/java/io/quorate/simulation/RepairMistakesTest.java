@@ -31,7 +31,7 @@ class RepairMistakesTest {
     private static final List<PlantedMistake> MISTAKES =
             List.of(
                     in(STORAGE + "LogSurvey", "the outlines count as complete after a crash")
-                            .was("!stored.reach().isClosed() || !stored.mark().equals(end)")
+                            .was("!stored.upperBound().isClosed() || !stored.mark().equals(end)")
                             .is("false"),
                     in(STORAGE + "LogRewrite", "the new log counts before it is synced")
                             .was("segment.sync();")
@@ -39,7 +39,9 @@ class RepairMistakesTest {
                     in(STORAGE + "DamagedStorage", "the new log is numbered from 1")
                             .was("Math.max(1, lastLsn(log) - records.size() + 1)")
                             .is("1"),
-                    in(STORAGE + "Copies", "the copy of a note is not kept up to date")
+                    in(
+                                    STORAGE + "MetadataCopies",
+                                    "the copy of a metadata record is not kept up to date")
                             .was("AtomicFile.write(disk, PREFIX + name, content.duplicate());")
                             .is(""),
                     in(STORAGE + "RedundantFiles", "a lost snapshot goes unnoticed")
@@ -51,7 +53,7 @@ class RepairMistakesTest {
                     in(REPAIR + "PeerSearch", "an older snapshot is taken")
                             .was("offer.position() >= plan.snapshotMin()")
                             .is("true"),
-                    in(REPAIR + "Upkeep", "no peer takes the snapshot that is needed")
+                    in(REPAIR + "Scrubber", "no peer takes the snapshot that is needed")
                             .was("reachSnapshotAt(search.snapshotMin());")
                             .is(""),
                     in(RAFT, "the entries after the snapshot are dropped")

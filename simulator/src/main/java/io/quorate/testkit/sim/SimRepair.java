@@ -11,7 +11,7 @@ import io.quorate.api.StorageContext;
 import io.quorate.runtime.generation.StoredEngines;
 import io.quorate.runtime.repair.Repair;
 import io.quorate.runtime.repair.RepairLink;
-import io.quorate.runtime.repair.Upkeep;
+import io.quorate.runtime.repair.Scrubber;
 import io.quorate.runtime.storage.DamagedStorage;
 import io.quorate.runtime.storage.Holdings;
 import io.quorate.runtime.storage.RepairableStorage;
@@ -31,9 +31,9 @@ import org.jspecify.annotations.Nullable;
  * Runs the real scrubbing and repair for one process. A process that repairs its disk runs no
  * engine.
  */
-final class SimRepair implements Upkeep.Owner {
+final class SimRepair implements Scrubber.Owner {
 
-    private static final Upkeep.Pace PACE = new Upkeep.Pace(Duration.ofMillis(500), 1);
+    private static final Scrubber.Pace PACE = new Scrubber.Pace(Duration.ofMillis(500), 1);
 
     private final SimCluster cluster;
     private final World world;
@@ -44,7 +44,7 @@ final class SimRepair implements Upkeep.Owner {
     private final RepairLink link;
     private @Nullable RepairableStorage storage;
     private @Nullable Holdings holdings;
-    private @Nullable Upkeep upkeep;
+    private @Nullable Scrubber scrubber;
     private @Nullable Repair repair;
 
     SimRepair(SimCluster cluster, SimProcess process, LogFormat format) {
@@ -73,8 +73,8 @@ final class SimRepair implements Upkeep.Owner {
     }
 
     void startScrubbing(ConsensusEngine engine) {
-        upkeep = new Upkeep(Objects.requireNonNull(storage), engine, link, PACE, this);
-        upkeep.start();
+        scrubber = new Scrubber(Objects.requireNonNull(storage), engine, link, PACE, this);
+        scrubber.start();
     }
 
     /** The numbers of the generations whose logs this process holds. */
@@ -94,7 +94,8 @@ final class SimRepair implements Upkeep.Owner {
             transport.start();
             repair.start(damage, OptionalLong.of(node.durable().position()), members)
                     .whenComplete(
-                            (took, failure) -> world.timeline.after(1, () -> ended(took, failure)));
+                            (source, failure) ->
+                                    world.timeline.after(1, () -> ended(source, failure)));
         } catch (IOException e) {
             process.ended(new ConsensusError.StorageFailed(e.toString()));
         } catch (ConsensusException e) {
@@ -102,7 +103,7 @@ final class SimRepair implements Upkeep.Owner {
         }
     }
 
-    private void ended(Optional<String> took, @Nullable Throwable failure) {
+    private void ended(Optional<String> source, @Nullable Throwable failure) {
         if (process.isDead()) {
             return;
         }
@@ -111,17 +112,17 @@ final class SimRepair implements Upkeep.Owner {
         } else if (failure != null) {
             world.fail("the repair of node " + node.id() + " threw " + failure, failure);
         } else {
-            took.ifPresent(this::count);
+            source.ifPresent(this::count);
             process.end(node.drawCrashMode());
         }
     }
 
-    private void count(String took) {
-        node.log("is repaired with " + took);
+    private void count(String source) {
+        node.log("is repaired with " + source);
         world.stats.count(
-                took.contains("snapshot")
+                source.contains("snapshot")
                         ? Metric.REPAIRS_WITH_SNAPSHOT
-                        : took.contains("command")
+                        : source.contains("command")
                                 ? Metric.REPAIRS_WITH_COMMANDS
                                 : Metric.REPAIRS_FROM_OWN_FILES);
     }
@@ -160,8 +161,8 @@ final class SimRepair implements Upkeep.Owner {
     }
 
     void close() {
-        if (upkeep != null) {
-            upkeep.close();
+        if (scrubber != null) {
+            scrubber.close();
         }
     }
 }
