@@ -44,7 +44,12 @@ public final class Digests implements NodeInfoPart {
         return digests.isPresent() ? new DigestedStateMachine(machine, digests.get()) : machine;
     }
 
-    /** The digests by position. */
+    /** All digests that peers' reports can be compared with, by position. */
+    SortedMap<Long, Bytes> kept() {
+        return digests.map(StateDigests::kept).orElseGet(TreeMap::new);
+    }
+
+    /** The newest digests by position, which this node reports to its peers. */
     public SortedMap<Long, Bytes> recent() {
         return digests.map(StateDigests::recent).orElseGet(TreeMap::new);
     }

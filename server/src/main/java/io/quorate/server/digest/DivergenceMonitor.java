@@ -40,7 +40,7 @@ public final class DivergenceMonitor implements NodeService, StatusPart {
             Scheduler scheduler) {
         this.check =
                 new DivergenceCheck(
-                        self, () -> engine.status().membership(), own::recent, peers::digest);
+                        self, () -> engine.status().membership(), own::kept, peers::digest);
         this.database = database;
         this.scheduler = scheduler;
     }

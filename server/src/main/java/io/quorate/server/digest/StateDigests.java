@@ -29,7 +29,15 @@ final class StateDigests {
 
     private static final Logger LOG = LoggerFactory.getLogger(StateDigests.class);
 
-    private static final int KEPT = 8;
+    /** The number of digests that peers receive. */
+    private static final int REPORTED = 8;
+
+    /**
+     * The number of digests kept for comparison. A peer's report is up to a second old, and a busy
+     * replica with a small state takes hundreds of digests in that time.
+     */
+    private static final int KEPT = 1_024;
+
     private static final int IDLE_PARTS = 50;
     private static final long STEP_MAX = 1L << 20;
     private static final int BUFFER_BYTES = 1 << 16;
@@ -38,7 +46,7 @@ final class StateDigests {
     private final Supplier<StateSnapshot> state;
     private final Executor worker;
     private final LongSupplier nanoTime;
-    private final TreeMap<Long, Bytes> recent = new TreeMap<>();
+    private final TreeMap<Long, Bytes> kept = new TreeMap<>();
 
     /** The number of intervals between two digests: a power of two. */
     private long step = 1;
@@ -114,19 +122,30 @@ final class StateDigests {
     }
 
     private void keep(long position, Bytes digest) {
-        synchronized (recent) {
-            recent.put(position, digest);
-            while (recent.size() > KEPT) {
-                recent.pollFirstEntry();
+        synchronized (kept) {
+            kept.put(position, digest);
+            while (kept.size() > KEPT) {
+                kept.pollFirstEntry();
             }
         }
         LOG.debug("the state at position {} has digest {}", position, digest);
     }
 
-    /** The last digests, by position. Can be called by any thread. */
+    /** The newest digests by position, for peers. Any thread may call it. */
     SortedMap<Long, Bytes> recent() {
-        synchronized (recent) {
-            return new TreeMap<>(recent);
+        SortedMap<Long, Bytes> newest = new TreeMap<>();
+        synchronized (kept) {
+            kept.descendingMap().entrySet().stream()
+                    .limit(REPORTED)
+                    .forEach(each -> newest.put(each.getKey(), each.getValue()));
+        }
+        return newest;
+    }
+
+    /** All digests that peers' reports can be compared with. Any thread may call it. */
+    SortedMap<Long, Bytes> kept() {
+        synchronized (kept) {
+            return new TreeMap<>(kept);
         }
     }
 }

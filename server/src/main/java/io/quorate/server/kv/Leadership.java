@@ -14,6 +14,8 @@ final class Leadership {
 
     Leadership(ConsensusEngine engine) {
         this.engine = engine;
+        // A standalone engine leads from the start, and sends no event for that.
+        this.leads = engine.status().leading();
         engine.addListener(
                 event ->
                         leads =

@@ -54,15 +54,23 @@ final class Container implements AutoCloseable {
         try {
             context.start();
             T bean = context.getBean(root);
-            context.getBeansOfType(NodeService.class).stream()
-                    .filter(service -> !services.contains(service))
-                    .forEach(services::add);
-            services.sort(Comparator.comparing(NodeService::phase));
+            // Creates the services that the root does not depend on.
+            context.getBeansOfType(NodeService.class).forEach(this::add);
             services.forEach(NodeService::start);
             return bean;
         } catch (RuntimeException | Error e) {
+            // A service may hold a thread before it is started.
+            context.getActiveBeanRegistrations(NodeService.class)
+                    .forEach(created -> add(created.bean()));
             close();
             throw withoutWrappers(e);
+        }
+    }
+
+    private void add(NodeService service) {
+        if (!services.contains(service)) {
+            services.add(service);
+            services.sort(Comparator.comparing(NodeService::phase));
         }
     }
 

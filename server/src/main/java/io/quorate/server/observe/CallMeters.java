@@ -7,6 +7,7 @@ import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvService;
 import io.quorate.kv.protocol.KvSink;
 import io.quorate.kv.protocol.KvStream;
+import io.quorate.server.config.NodeConfig;
 import jakarta.inject.Singleton;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -25,10 +26,12 @@ public final class CallMeters {
                     KvMethod.READ_VERSION,
                     KvMethod.LIST_COLUMN_FAMILIES);
 
+    private final boolean enabled;
     private final CallMeter writes;
     private final CallMeter reads;
 
-    CallMeters(MeterRegistry registry) {
+    CallMeters(NodeConfig config, MeterRegistry registry) {
+        enabled = !config.httpAddress().isEmpty();
         writes = new CallMeter(registry, "write");
         reads = new CallMeter(registry, "read");
     }
@@ -39,6 +42,9 @@ public final class CallMeters {
      * @param forwardsWrites whether the service passes writes to another node at present
      */
     public KvService metered(KvService service, BooleanSupplier forwardsWrites) {
+        if (!enabled) {
+            return service;
+        }
         return new KvService() {
             @Override
             public <Q extends Message, A extends Message> CompletionStage<A> call(
@@ -64,6 +70,11 @@ public final class CallMeters {
                         method == KvMethod.RANGE_STREAM ? new ScanSink<>(sink, reads) : sink);
             }
         };
+    }
+
+    /** Whether calls are metered. A node without an HTTP address collects no metrics. */
+    boolean isEnabled() {
+        return enabled;
     }
 
     CallMeter writes() {

@@ -40,8 +40,10 @@ public final class NodeHistory implements NodeService {
 
     @Override
     public void start() {
-        sampledNanos = scheduler.nanoTime();
-        scheduler.after(PERIOD_MILLIS, () -> scheduler.every(PERIOD_MILLIS, this::sample));
+        if (calls.isEnabled()) {
+            sampledNanos = scheduler.nanoTime();
+            scheduler.after(PERIOD_MILLIS, () -> scheduler.every(PERIOD_MILLIS, this::sample));
+        }
     }
 
     private void sample() {

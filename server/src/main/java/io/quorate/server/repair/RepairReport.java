@@ -18,10 +18,8 @@ final class RepairReport {
     private static final Logger LOG = LoggerFactory.getLogger(RepairReport.class);
 
     private final NodeId self;
-    private final List<String> untold = new ArrayList<>();
-    private Consumer<String> events = untold::add;
-    private long repairs;
-    private String last = "";
+    private final List<String> repairs = new ArrayList<>();
+    private Consumer<String> listener = repair -> {};
 
     RepairReport(NodeId self) {
         this.self = self;
@@ -33,26 +31,27 @@ final class RepairReport {
 
     synchronized void repaired(String what) {
         LOG.warn("node {} is repaired: {}; check its disk", self, what);
-        repairs++;
-        last = what;
-        events.accept(what);
+        repairs.add(what);
+        listener.accept(what);
     }
 
     synchronized boolean isEmpty() {
-        return repairs == 0;
+        return repairs.isEmpty();
     }
 
-    /** Hands all repairs to {@code listener}, the earlier ones too. */
-    synchronized void tell(Consumer<String> listener) {
-        untold.forEach(listener);
-        untold.clear();
-        events = listener;
+    /**
+     * Passes all repairs to {@code next}, earlier ones first. It replaces the last listener, which
+     * belonged to a failed attempt to start the node.
+     */
+    synchronized void subscribe(Consumer<String> next) {
+        repairs.forEach(next);
+        listener = next;
     }
 
     synchronized void addTo(StatusReply.Builder status) {
-        status.putCounters("repairs", repairs);
-        if (repairs > 0) {
-            StatusPart.explain(status, "last repair: " + last);
+        status.putCounters("repairs", repairs.size());
+        if (!repairs.isEmpty()) {
+            StatusPart.explain(status, "last repair: " + repairs.get(repairs.size() - 1));
         }
     }
 }

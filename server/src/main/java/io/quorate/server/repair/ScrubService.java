@@ -52,7 +52,7 @@ final class ScrubService implements NodeService, StatusPart, Upkeep.Owner {
         this.database = database;
         this.stop = stop;
         this.mark = new DamageMark(config.dataDirectory());
-        repair.report().tell(history::repaired);
+        repair.report().subscribe(history::repaired);
     }
 
     @Override

@@ -7,12 +7,15 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
+import io.quorate.kv.state.VersionedStore;
+import io.quorate.server.kv.FakeKvStore;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class DivergenceCheckTest {
@@ -94,6 +97,20 @@ class DivergenceCheckTest {
         peers.put(3, Map.of(10L, GOOD, 20L, GOOD));
 
         assertThat(check.run()).isPresent();
+    }
+
+    @Test
+    void busyReplicaIsComparedWithReportsThatAreASecondOld() {
+        StateDigests digests =
+                new StateDigests(
+                        1, new VersionedStore(new FakeKvStore())::view, Runnable::run, () -> 0);
+        LongStream.rangeClosed(1, 300).forEach(digests::reached);
+        own.putAll(digests.kept());
+        peers.put(2, Map.of(10L, GOOD));
+        peers.put(3, Map.of(10L, GOOD));
+
+        assertThat(check(3).run()).map(ConsensusError.Diverged::position).contains(10L);
+        assertThat(digests.recent()).hasSize(8).containsKey(300L);
     }
 
     @Test

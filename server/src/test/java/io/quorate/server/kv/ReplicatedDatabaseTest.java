@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
+import io.quorate.api.EngineStatus;
 import io.quorate.api.NodeId;
 import io.quorate.api.ProposalResult;
 import io.quorate.api.ReadMode;
@@ -31,6 +32,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class ReplicatedDatabaseTest {
@@ -51,6 +53,26 @@ class ReplicatedDatabaseTest {
         assertThat(database.write(PUT).toCompletableFuture().join()).isEqualTo(41);
         assertThat(KvCommandCodec.decode(engine.proposed.get(0)))
                 .isEqualTo(new KvCommand(new KvCommand.Write(PUT), Optional.empty(), 9));
+    }
+
+    @Test
+    void writesOfAStandaloneNodeBuildNoStatus() {
+        AtomicInteger statuses = new AtomicInteger();
+        try (StandaloneStore standalone = StandaloneStore.of(versions, KvLimits.DEFAULT)) {
+            Leadership leadership =
+                    new Leadership(
+                            new FakeEngine() {
+                                @Override
+                                public EngineStatus status() {
+                                    statuses.incrementAndGet();
+                                    return standalone.engine().status();
+                                }
+                            });
+            statuses.set(0);
+
+            assertThat(leadership.otherLeader()).isEmpty();
+            assertThat(statuses).hasValue(0);
+        }
     }
 
     @Test

@@ -17,6 +17,7 @@ import io.quorate.kv.client.KvClientException;
 import io.quorate.kv.v1.StatusReply;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -280,6 +281,24 @@ class NodeTest {
             TestNodes.awaitThreads(before);
             nodes.start(1);
             TestNodes.await(() -> nodes.leader() == 1);
+        }
+    }
+
+    @Test
+    void nodeWhoseTokenFileIsMissingLeavesNothingRunning() throws Exception {
+        try (TestNodes nodes = TestNodes.standalone(directory, "memory")) {
+            nodes.stop(1);
+            Path users = Files.writeString(directory.resolve("users"), "# nobody\n");
+            Set<Thread> before = TestNodes.threads();
+            assertThatThrownBy(
+                            () ->
+                                    nodes.start(
+                                            1,
+                                            "server.users=" + users,
+                                            "server.node_token_file="
+                                                    + directory.resolve("absent")))
+                    .hasMessageContaining("absent");
+            TestNodes.awaitThreads(before);
         }
     }
 

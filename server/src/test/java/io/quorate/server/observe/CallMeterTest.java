@@ -3,12 +3,20 @@ package io.quorate.server.observe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.quorate.api.Member;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvFailure;
+import io.quorate.kv.protocol.KvService;
 import io.quorate.kv.v1.ErrorDetail;
+import io.quorate.server.kv.Failures;
+import io.quorate.server.kv.MethodTable;
+import io.quorate.server.peer.TestPeers;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class CallMeterTest {
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
@@ -30,6 +38,19 @@ class CallMeterTest {
     void callThatCouldNotBeForwardedIsRefused() {
         meter.record(0, notLeader(2), true);
         assertThat(count("refused")).isEqualTo(1);
+    }
+
+    @Test
+    void onlyANodeWithAnHttpAddressMetersItsCalls(@TempDir Path directory) throws IOException {
+        TestPeers peers = new TestPeers(directory);
+        KvService service = new MethodTable(new Failures(Member::clientAddress));
+
+        assertThat(new CallMeters(peers.config(1), registry).metered(service, () -> false))
+                .isSameAs(service);
+        assertThat(
+                        new CallMeters(peers.config(1, "http.listen=localhost:0"), registry)
+                                .metered(service, () -> false))
+                .isNotSameAs(service);
     }
 
     private long count(String outcome) {
