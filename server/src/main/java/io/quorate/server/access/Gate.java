@@ -10,7 +10,6 @@ import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.KvService;
 import io.quorate.kv.protocol.KvSink;
 import io.quorate.kv.protocol.KvStream;
-import io.quorate.kv.v1.ErrorDetail;
 import java.net.InetAddress;
 import java.time.Instant;
 import java.util.Optional;
@@ -134,7 +133,7 @@ public final class Gate {
     }
 
     private static KvFailure failure(String code, String message) {
-        return KvFailure.answer(ErrorDetail.newBuilder().setCode(code).setMessage(message).build());
+        return KvFailure.answer(code, message, false);
     }
 
     /** Refuses every call. */

@@ -47,7 +47,8 @@ public final class UsersFile implements Supplier<Users> {
         try {
             return new UsersFile(file, content(file));
         } catch (IOException | IllegalArgumentException e) {
-            throw unusable(file, e);
+            throw new IllegalArgumentException(
+                    "the file of users " + file + " cannot be used: " + reason(e), e);
         }
     }
 
@@ -57,16 +58,7 @@ public final class UsersFile implements Supplier<Users> {
      * @throws IllegalArgumentException if it cannot be used; the message names it
      */
     public static void check(Path file) {
-        try {
-            parse(content(file));
-        } catch (IOException | IllegalArgumentException e) {
-            throw unusable(file, e);
-        }
-    }
-
-    private static IllegalArgumentException unusable(Path file, Exception failure) {
-        return new IllegalArgumentException(
-                "the file of users " + file + " cannot be used: " + reason(failure), failure);
+        open(file);
     }
 
     private static String reason(Exception failure) {

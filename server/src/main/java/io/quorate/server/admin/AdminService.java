@@ -21,7 +21,6 @@ import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvService;
-import io.quorate.kv.v1.ErrorDetail;
 import io.quorate.runtime.generation.EngineChange;
 import io.quorate.runtime.generation.Generation;
 import io.quorate.runtime.generation.SwitchableEngine;
@@ -37,7 +36,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -90,29 +88,17 @@ public final class AdminService {
      * still happen.
      */
     private static <A> CompletionStage<A> changeFailed(Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null
-                        ? failure.getCause()
-                        : failure;
+        Throwable cause = Failures.unwrap(failure);
         if (cause instanceof ConsensusException refusal) {
             ConsensusError error = refusal.error();
             if (error instanceof ConsensusError.StaleMembership) {
-                cause = failure(KvErrorCode.STALE_MEMBERSHIP, error.message(), false);
+                cause = KvFailure.answer(KvErrorCode.STALE_MEMBERSHIP, error.message(), false);
             } else if (error instanceof ConsensusError.LeadershipLost
                     || error instanceof ConsensusError.Timeout) {
-                cause = failure(KvErrorCode.OUTCOME_UNKNOWN, error.message(), true);
+                cause = KvFailure.answer(KvErrorCode.OUTCOME_UNKNOWN, error.message(), true);
             }
         }
         return CompletableFuture.failedStage(cause);
-    }
-
-    private static KvFailure failure(String code, String message, boolean unknown) {
-        return KvFailure.answer(
-                ErrorDetail.newBuilder()
-                        .setCode(code)
-                        .setMessage(message)
-                        .setOutcomeUnknown(unknown)
-                        .build());
     }
 
     private CompletionStage<MembersReply> members(MembersRequest request) {

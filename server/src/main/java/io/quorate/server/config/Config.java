@@ -17,7 +17,7 @@ import java.util.TreeMap;
  * @param mistakes the mistakes, each of which keeps a node from starting
  * @param warnings settings that work, but that a careful operator would change
  * @param numbers how the file numbers the members
- * @param earlierData the folders of nodes that an earlier version left outside of {@code
+ * @param legacyFolders the folders of nodes that an earlier version left outside of {@code
  *     server.data_dir}
  */
 public record Config(
@@ -27,17 +27,7 @@ public record Config(
         List<Mistake> mistakes,
         List<String> warnings,
         Numbers numbers,
-        Map<NodeId, Path> earlierData) {
-
-    /** A config with the numbers of Quorate. */
-    public Config(
-            Map<String, String> values,
-            Map<String, String> origins,
-            List<MemberConfig> members,
-            List<Mistake> mistakes,
-            List<String> warnings) {
-        this(values, origins, members, mistakes, warnings, Numbers.OWN, Map.of());
-    }
+        Map<NodeId, Path> legacyFolders) {
 
     public Config {
         values = new TreeMap<>(values);
@@ -45,7 +35,7 @@ public record Config(
         members = List.copyOf(members);
         mistakes = List.copyOf(mistakes);
         warnings = warnings.stream().distinct().toList();
-        earlierData = Map.copyOf(earlierData);
+        legacyFolders = Map.copyOf(legacyFolders);
     }
 
     /**
@@ -88,6 +78,10 @@ public record Config(
 
     String text(String key) {
         return values.getOrDefault(key, "");
+    }
+
+    boolean isStandalone() {
+        return text(ConfigSchema.MODE).equals(DeploymentMode.STANDALONE.word());
     }
 
     /** The source of the value of {@code key}. */

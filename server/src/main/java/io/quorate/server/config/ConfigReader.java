@@ -104,7 +104,7 @@ public final class ConfigReader {
         private final List<String> warnings = new ArrayList<>();
         private final Map<String, String> values = new TreeMap<>();
         private final Set<String> faulty = new TreeSet<>();
-        private Map<NodeId, Path> earlierData = Map.of();
+        private Map<NodeId, Path> legacyFolders = Map.of();
 
         Reading(ConfigSources sources) {
             this.sources = sources;
@@ -127,19 +127,7 @@ public final class ConfigReader {
             }
             checkCluster();
             boolean insecure = text(ConfigSchema.INSECURE).equals("true");
-            boolean open = insecure || !text(ConfigSchema.TLS_CERTIFICATE).isEmpty();
-            boolean openHttp = insecure || text(ConfigSchema.HTTP_TLS).equals("true");
-            checkListen(ConfigSchema.LISTEN, open);
-            String bind = text(ConfigSchema.BIND);
-            if (!bind.isEmpty() && !open && !HostPort.isLoopback(bind)) {
-                mistake(ConfigSchema.BIND, ListenCheck.reachable(bind));
-            }
-            for (KvFrontEndProvider protocol : schema.protocols) {
-                checkListen(ClientProtocols.listenKey(protocol.name()), open);
-            }
-            if (!text(ConfigSchema.HTTP_LISTEN).equals(NodeConfigs.OFF)) {
-                checkListen(ConfigSchema.HTTP_LISTEN, openHttp);
-            }
+            Set<String> loopbackOnly = checkListenAddresses(insecure);
             boolean standalone = text(ConfigSchema.MODE).equals(DeploymentMode.STANDALONE.word());
             new SecurityChecks(this::text, this::mistake, warnings::add).run(standalone, insecure);
             MemberTables members =
@@ -147,18 +135,8 @@ public final class ConfigReader {
                             schema,
                             mistakes,
                             standalone ? address -> Optional.empty() : addressProblem());
-            Set<String> hidden = new TreeSet<>();
-            hide(hidden, "client_address", ConfigSchema.LISTEN, open);
-            for (KvFrontEndProvider protocol : schema.protocols) {
-                String name = protocol.name();
-                hide(
-                        hidden,
-                        ClientProtocols.addressKey(name),
-                        ClientProtocols.listenKey(name),
-                        open);
-            }
-            hide(hidden, "http_address", ConfigSchema.HTTP_LISTEN, openHttp);
-            sources.members.forEach(table -> members.read(table, hidden));
+
+            sources.members.forEach(table -> members.read(table, loopbackOnly));
             if (standalone) {
                 checkStandalone();
             } else {
@@ -181,7 +159,7 @@ public final class ConfigReader {
                     mistakes,
                     warnings,
                     sources.numbers,
-                    earlierData);
+                    legacyFolders);
         }
 
         /** Lets a part check its settings together, if each single one is valid. */
@@ -226,7 +204,7 @@ public final class ConfigReader {
         private boolean isOfHome(String path) {
             return path.startsWith("~/")
                     && !Files.exists(Path.of("~"))
-                    && (sources.paths == null || !Files.exists(sources.paths.inFolder("~")));
+                    && (sources.paths == null || !Files.exists(sources.paths.resolve("~")));
         }
 
         private void takePath(String key, String path) {
@@ -234,7 +212,7 @@ public final class ConfigReader {
             try {
                 if (key.equals(ConfigSchema.DATA_DIR)) {
                     values.put(key, paths.data(path));
-                    earlierData = paths.earlierData(path);
+                    legacyFolders = paths.legacyFolders(path);
                 } else {
                     values.put(key, paths.file(key, path));
                 }
@@ -265,25 +243,42 @@ public final class ConfigReader {
         }
 
         /**
-         * Adds the key of an address to {@code hidden}, if nodes listen there and other machines
-         * must not reach it.
+         * Checks the addresses at which the node listens.
+         *
+         * @return the keys of those members' addresses that must be loopback addresses, because
+         *     nodes listen there without encryption
          */
-        private void hide(Set<String> hidden, String address, String listen, boolean insecure) {
-            if (text(listen).isEmpty() && !insecure) {
-                hidden.add(address);
+        private Set<String> checkListenAddresses(boolean insecure) {
+            boolean open = insecure || !text(ConfigSchema.TLS_CERTIFICATE).isEmpty();
+            boolean openHttp = insecure || text(ConfigSchema.HTTP_TLS).equals("true");
+            Set<String> loopbackOnly = new TreeSet<>();
+            checkListen(ConfigSchema.LISTEN, "client_address", open, loopbackOnly);
+            String bind = text(ConfigSchema.BIND);
+            if (!bind.isEmpty() && !open && !HostPort.isLoopback(bind)) {
+                mistake(ConfigSchema.BIND, ListenCheck.reachable(bind));
             }
+            for (KvFrontEndProvider protocol : schema.protocols) {
+                String name = protocol.name();
+                checkListen(
+                        ClientProtocols.listenKey(name),
+                        ClientProtocols.addressKey(name),
+                        open,
+                        loopbackOnly);
+            }
+            if (!text(ConfigSchema.HTTP_LISTEN).equals(NodeConfigs.OFF)) {
+                checkListen(ConfigSchema.HTTP_LISTEN, "http_address", openHttp, loopbackOnly);
+            }
+            return loopbackOnly;
         }
 
-        private void checkListen(String key, boolean insecure) {
-            String listen = text(key);
-            if (listen.isEmpty()) {
-                return;
+        /** If {@code key} is not set, the node listens at its member's {@code addressKey}. */
+        private void checkListen(
+                String key, String addressKey, boolean mayExpose, Set<String> loopbackOnly) {
+            if (!text(key).isEmpty()) {
+                ListenCheck.problem(text(key), mayExpose).ifPresent(what -> mistake(key, what));
+            } else if (!mayExpose) {
+                loopbackOnly.add(addressKey);
             }
-            Optional<String> problem = ListenCheck.problem(listen);
-            if (problem.isEmpty() && !insecure) {
-                problem = ListenCheck.exposure(listen);
-            }
-            problem.ifPresent(what -> mistake(key, what));
         }
 
         /** Returns the mistake that the chosen transport finds in an address, if there is one. */

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** All settings: the server's own, and those of all providers. */
 final class ConfigSchema {
@@ -76,99 +77,14 @@ final class ConfigSchema {
 
     ConfigSchema() {
         addMemberSettings();
-        EngineLimits limits = EngineLimits.DEFAULT;
-        KvLimits kv = KvLimits.DEFAULT;
-        add(
-                Setting.choice(
-                        MODE,
-                        "Whether the node is a member of a cluster, or runs alone.",
-                        "replicated",
-                        "standalone"));
-        add(
-                Setting.text(
-                        CLUSTER,
-                        "quorate",
-                        "The name of the cluster; nodes refuse those of other clusters."));
-        add(
-                Setting.text(
-                        ENGINE,
-                        "raft",
-                        "The engine of a new cluster. Later its data name the engine,"
-                                + " and 'quorate cluster switch-engine' changes it."));
-        add(Setting.text(TRANSPORT, "grpc", "The transport that connects the nodes."));
-        add(Setting.text(STORAGE, "wal", "The storage that keeps the engine's log."));
-        add(Setting.text(STORE, "rocksdb", "The store that keeps keys and values."));
-        add(
-                Setting.size(
-                        COMMAND_BYTES,
-                        limits.commandBytesMax(),
-                        1024,
-                        16 << 20,
-                        "The largest command. Unless it is set, a transaction may have 2 MiB; set"
-                                + " more only after all nodes are upgraded."));
-        add(
-                Setting.number(
-                        PENDING,
-                        limits.pendingProposalsMax(),
-                        1,
-                        10_000_000,
-                        "The most proposals that may wait for their outcome."));
-        add(
-                Setting.size(
-                        PENDING_BYTES,
-                        limits.pendingBytesMax(),
-                        1 << 20,
-                        16L << 30,
-                        "The most bytes of commands that may wait for their outcome."));
-        add(
-                Setting.number(
-                        PENDING_READS,
-                        limits.pendingReadsMax(),
-                        1,
-                        10_000_000,
-                        "The most reads that may wait for their outcome."));
-        add(
-                Setting.duration(
-                        PROPOSAL_TIMEOUT,
-                        limits.proposalTimeout(),
-                        Duration.ofMillis(10),
-                        Duration.ofMinutes(10),
-                        "The time after which a proposal without an outcome ends as"
-                                + " unknown."));
-        add(Setting.size(KEY_BYTES, kv.keyBytesMax(), 1, 1 << 20, "The largest key."));
-        add(Setting.size(VALUE_BYTES, kv.valueBytesMax(), 0, 8 << 20, "The largest value."));
-        add(
-                Setting.bool(
-                        ALLOW_DOWNGRADE,
-                        false,
-                        "Keeps the state readable for older builds after all members were upgraded, at the cost of a read for each write. One member with it is enough."));
-        add(
-                Setting.number(
-                        DIGEST_INTERVAL,
-                        NodeConfig.DIGEST_INTERVAL,
-                        0,
-                        1_000_000_000,
-                        "The positions between two comparisons of the replicas' states;"
-                                + " 0 for never."));
-        add(
-                Setting.bool(
-                        FAULT_INJECTION,
-                        false,
-                        "Lets clients simulate faults on the node; for tests."));
-        add(Setting.path(DATA_DIR, "data", "The parent of each node's folder."));
-        add(
-                Setting.text(
-                        LISTEN,
-                        "",
-                        "The address at which clients are served, host:port; if empty,"
-                                + " the member's client_address, or localhost:50051 if"
-                                + " standalone."));
-        add(
-                Setting.text(
-                        BIND,
-                        "",
-                        "The host on which to listen for clients and pages, such as 0.0.0.0; if"
-                                + " empty, those in the member's addresses."));
+        Stream.of(
+                        consensusSettings(),
+                        kvSettings(),
+                        serverSettings(),
+                        securitySettings(),
+                        logSettings())
+                .flatMap(List::stream)
+                .forEach(this::add);
         for (KvFrontEndProvider protocol : protocols) {
             add(
                     Setting.text(
@@ -182,68 +98,158 @@ final class ConfigSchema {
                                     + ClientProtocols.addressKey(protocol.name())
                                     + ", if it has one."));
         }
-        add(
+        for (Part part : Part.values()) {
+            for (Provider provider : part.providers().all()) {
+                addProvider(part, provider);
+            }
+        }
+    }
+
+    private static List<Setting> consensusSettings() {
+        EngineLimits limits = EngineLimits.DEFAULT;
+        return List.of(
+                Setting.choice(
+                        MODE,
+                        "Whether the node is a member of a cluster, or runs alone.",
+                        "replicated",
+                        "standalone"),
+                Setting.text(
+                        CLUSTER,
+                        "quorate",
+                        "The name of the cluster; nodes refuse those of other clusters."),
+                Setting.text(
+                        ENGINE,
+                        "raft",
+                        "The engine of a new cluster. Later its data name the engine,"
+                                + " and 'quorate cluster switch-engine' changes it."),
+                Setting.text(TRANSPORT, "grpc", "The transport that connects the nodes."),
+                Setting.text(STORAGE, "wal", "The storage that keeps the engine's log."),
+                Setting.size(
+                        COMMAND_BYTES,
+                        limits.commandBytesMax(),
+                        1024,
+                        16 << 20,
+                        "The largest command. Unless it is set, a transaction may have 2 MiB; set"
+                                + " more only after all nodes are upgraded."),
+                Setting.number(
+                        PENDING,
+                        limits.pendingProposalsMax(),
+                        1,
+                        10_000_000,
+                        "The most proposals that may wait for their outcome."),
+                Setting.size(
+                        PENDING_BYTES,
+                        limits.pendingBytesMax(),
+                        1 << 20,
+                        16L << 30,
+                        "The most bytes of commands that may wait for their outcome."),
+                Setting.number(
+                        PENDING_READS,
+                        limits.pendingReadsMax(),
+                        1,
+                        10_000_000,
+                        "The most reads that may wait for their outcome."),
+                Setting.duration(
+                        PROPOSAL_TIMEOUT,
+                        limits.proposalTimeout(),
+                        Duration.ofMillis(10),
+                        Duration.ofMinutes(10),
+                        "The time after which a proposal without an outcome ends as"
+                                + " unknown."));
+    }
+
+    private static List<Setting> kvSettings() {
+        KvLimits kv = KvLimits.DEFAULT;
+        return List.of(
+                Setting.text(STORE, "rocksdb", "The store that keeps keys and values."),
+                Setting.size(KEY_BYTES, kv.keyBytesMax(), 1, 1 << 20, "The largest key."),
+                Setting.size(VALUE_BYTES, kv.valueBytesMax(), 0, 8 << 20, "The largest value."),
+                Setting.bool(
+                        ALLOW_DOWNGRADE,
+                        false,
+                        "Keeps the state readable for older builds after all members were upgraded, at the cost of a read for each write. One member with it is enough."),
+                Setting.number(
+                        DIGEST_INTERVAL,
+                        NodeConfig.DIGEST_INTERVAL,
+                        0,
+                        1_000_000_000,
+                        "The positions between two comparisons of the replicas' states;"
+                                + " 0 for never."),
+                Setting.bool(
+                        FAULT_INJECTION,
+                        false,
+                        "Lets clients simulate faults on the node; for tests."));
+    }
+
+    private static List<Setting> serverSettings() {
+        return List.of(
+                Setting.path(DATA_DIR, "data", "The parent of each node's folder."),
+                Setting.text(
+                        LISTEN,
+                        "",
+                        "The address at which clients are served, host:port; if empty,"
+                                + " the member's client_address, or localhost:50051 if"
+                                + " standalone."),
+                Setting.text(
+                        BIND,
+                        "",
+                        "The host on which to listen for clients and pages, such as 0.0.0.0; if"
+                                + " empty, those in the member's addresses."),
+                Setting.choice(
+                        ROUTING,
+                        "Whether a follower forwards calls to the leader, or names the"
+                                + " leader to the client.",
+                        FORWARD,
+                        "redirect"),
                 Setting.text(
                         HTTP_LISTEN,
                         "",
                         "The address of the node's pages over HTTP, host:port; if"
                                 + " empty, the member's http_address, or localhost:9400 if"
                                 + " standalone; off for none."));
-        add(
+    }
+
+    private static List<Setting> securitySettings() {
+        return List.of(
                 Setting.bool(
                         HTTP_TLS,
                         false,
-                        "Serves the pages over HTTPS, with the certificate for clients."));
-        add(
+                        "Serves the pages over HTTPS, with the certificate for clients."),
                 Setting.bool(
                         INSECURE,
                         false,
-                        "Allows listening beyond this machine without encryption."));
-        add(
+                        "Allows listening beyond this machine without encryption."),
                 Setting.path(
                         TLS_CERTIFICATE,
                         "",
                         "The node's certificate for its clients, PEM or DER; {node} stands for the"
-                                + " node's number. With it, clients are served over TLS alone."));
-        add(
+                                + " node's number. With it, clients are served over TLS alone."),
                 Setting.path(
                         TLS_KEY,
                         "",
-                        "The private key of the certificate, PEM or DER, without a password."));
-        add(
+                        "The private key of the certificate, PEM or DER, without a password."),
                 Setting.path(
                         TLS_TRUST,
                         "",
                         "The authorities that sign the certificates of clients, PEM or DER; if empty,"
-                                + " clients need no certificates."));
-        add(
-                Setting.choice(
-                        ROUTING,
-                        "Whether a follower forwards calls to the leader, or names the"
-                                + " leader to the client.",
-                        FORWARD,
-                        "redirect"));
-        add(
+                                + " clients need no certificates."),
                 Setting.choice(
                         TLS_CLIENTS,
                         "Whether clients must present certificates, or may, if server.tls_trust"
                                 + " is set.",
                         "required",
-                        OPTIONAL));
-        add(
+                        OPTIONAL),
                 Setting.path(
                         USERS,
                         "",
                         "The file with the users and their roles; it may change while the node"
-                                + " runs. If empty, every caller is admitted."));
-        add(
+                                + " runs. If empty, every caller is admitted."),
                 Setting.path(
                         NODE_TOKEN_FILE,
                         "",
                         "The file with the token that this node sends to other nodes, if there"
                                 + " are users; {node} stands for the node's number. Not needed"
-                                + " if they recognize its certificate."));
-        add(
+                                + " if they recognize its certificate."),
                 Setting.choice(
                         ADMIN,
                         "Who may administer the node: nobody, every process on its"
@@ -252,7 +258,10 @@ final class ConfigSchema {
                         AdminAccess.CLOSED.word(),
                         AdminAccess.LOCAL.word(),
                         AdminAccess.OPEN.word()));
-        add(
+    }
+
+    private static List<Setting> logSettings() {
+        return List.of(
                 new Setting(
                         LOG_LEVEL,
                         Setting.Type.CHOICE,
@@ -261,9 +270,8 @@ final class ConfigSchema {
                         0,
                         0,
                         "The least severe level logged; libraries log only warnings and"
-                                + " errors."));
-        add(Setting.choice(LOG_FORMAT, "The format of log lines.", "text", "json"));
-        add(
+                                + " errors."),
+                Setting.choice(LOG_FORMAT, "The format of log lines.", "text", "json"),
                 Setting.number(
                         LOG_LINES,
                         LogConfig.LINES_MAX,
@@ -271,11 +279,6 @@ final class ConfigSchema {
                         1_000_000,
                         "The most lines of one kind in 10 s, except at level debug;"
                                 + " further ones are counted. 0 for no limit."));
-        for (Part part : Part.values()) {
-            for (Provider provider : part.providers().all()) {
-                addProvider(part, provider);
-            }
-        }
     }
 
     private void addMemberSettings() {

@@ -9,20 +9,16 @@ final class ListenCheck {
     private ListenCheck() {}
 
     /**
-     * The mistake in the form of {@code text}, as the end of a sentence; empty if there is none.
+     * The mistake in an address, as a phrase that follows its key; empty if there is none.
+     *
+     * @param mayExpose whether the address may be reachable from other machines
      */
-    static Optional<String> problem(String text) {
-        return HostPort.findLenient(text).isPresent()
-                ? Optional.empty()
-                : Optional.of("must be host:port, such as localhost:50051, not '" + text + "'");
-    }
-
-    /** The danger of listening at an address without encryption; empty if there is none. */
-    static Optional<String> exposure(String text) {
-        return HostPort.findLenient(text)
-                        .map(HostPort::host)
-                        .filter(HostPort::isLoopback)
-                        .isPresent()
+    static Optional<String> problem(String text, boolean mayExpose) {
+        Optional<HostPort> address = HostPort.findLenient(text);
+        if (address.isEmpty()) {
+            return Optional.of("must be host:port, such as localhost:50051, not '" + text + "'");
+        }
+        return mayExpose || HostPort.isLoopback(address.get().host())
                 ? Optional.empty()
                 : Optional.of(reachable(text));
     }

@@ -1,6 +1,5 @@
 package io.quorate.server.config;
 
-import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.kv.protocol.KvFrontEndProvider;
@@ -55,18 +54,17 @@ final class MemberTables {
         if (!complete || members.stream().noneMatch(Config.MemberConfig::votes)) {
             return Optional.empty();
         }
-        List<Member> all = new ArrayList<>();
-        members.forEach(member -> all.add(member.member()));
-        return Optional.of(Membership.initial(all));
+        return Optional.of(
+                Membership.initial(members.stream().map(Config.MemberConfig::member).toList()));
     }
 
     /**
      * Reads one member.
      *
      * @param given its values by key; the value of the empty key has the place of the table
-     * @param hidden the keys of addresses that other machines must not be able to reach
+     * @param loopbackOnly the keys of addresses that other machines must not be able to reach
      */
-    void read(Map<String, ConfigValue> given, Set<String> hidden) {
+    void read(Map<String, ConfigValue> given, Set<String> loopbackOnly) {
         int before = mistakes.size();
         Map<String, ConfigValue> table = new LinkedHashMap<>(given);
         ConfigValue head = table.remove("");
@@ -76,16 +74,16 @@ final class MemberTables {
         ConfigValue address = required(table, "address", origin);
         ConfigValue clientAddress = table.get("client_address");
         checkAddress(address);
-        checkServed("client_address", clientAddress, clientAddresses, hidden);
+        checkServed("client_address", clientAddress, clientAddresses, loopbackOnly);
         Map<String, String> furtherAddresses = new LinkedHashMap<>();
         for (KvFrontEndProvider protocol : schema.protocols) {
             String key = ClientProtocols.addressKey(protocol.name());
             ConfigValue served = table.get(key);
-            checkServed(key, served, clientAddresses, hidden);
+            checkServed(key, served, clientAddresses, loopbackOnly);
             furtherAddresses.put(protocol.name(), textOf(served));
         }
         ConfigValue httpAddress = table.get("http_address");
-        checkServed("http_address", httpAddress, httpAddresses, hidden);
+        checkServed("http_address", httpAddress, httpAddresses, loopbackOnly);
         boolean votes = votes(table.get("role"));
         if (mistakes.size() > before || id == null || address == null) {
             complete = false;
@@ -150,19 +148,15 @@ final class MemberTables {
     }
 
     private void checkServed(
-            String name, @Nullable ConfigValue value, TreeSet<String> seen, Set<String> hidden) {
+            String name,
+            @Nullable ConfigValue value,
+            TreeSet<String> seen,
+            Set<String> loopbackOnly) {
         if (value == null || value.text().isBlank()) {
             return;
         }
-        String text = value.text().strip();
-        Optional<String> problem =
-                ListenCheck.problem(text)
-                        .or(
-                                () ->
-                                        hidden.contains(name)
-                                                ? ListenCheck.exposure(text)
-                                                : Optional.empty());
-        problem.ifPresent(what -> mistake(value.origin(), name, what));
+        ListenCheck.problem(value.text().strip(), !loopbackOnly.contains(name))
+                .ifPresent(what -> mistake(value.origin(), name, what));
         unique(seen, name, value);
     }
 

@@ -14,7 +14,6 @@ import io.quorate.kv.protocol.KvFrontEndProvider;
 import io.quorate.kv.protocol.KvTls;
 import io.quorate.server.access.AdminAccess;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,13 +38,8 @@ public final class NodeConfigs {
      */
     public static NodeConfig of(Config config, NodeId self) {
         DeploymentMode mode =
-                config.text(ConfigSchema.MODE).equals(DeploymentMode.STANDALONE.word())
-                        ? DeploymentMode.STANDALONE
-                        : DeploymentMode.REPLICATED;
-        List<Member> members = new ArrayList<>();
-        for (Config.MemberConfig member : config.members()) {
-            members.add(member.member());
-        }
+                config.isStandalone() ? DeploymentMode.STANDALONE : DeploymentMode.REPLICATED;
+        List<Member> members = config.members().stream().map(Config.MemberConfig::member).toList();
         if (mode == DeploymentMode.REPLICATED
                 && members.stream().noneMatch(member -> member.id().equals(self))) {
             throw new IllegalArgumentException(
@@ -68,7 +62,7 @@ public final class NodeConfigs {
                 config.text(ConfigSchema.STORE),
                 settings,
                 engineSettings(config),
-                dataDirectory(config, self),
+                LegacyPaths.nodeFolder(config, self),
                 clientAddress(config, members, self),
                 frontEnds(config, self),
                 clients(config, self),
@@ -95,15 +89,6 @@ public final class NodeConfigs {
             engines.put(engine.name(), Map.copyOf(given));
         }
         return engines;
-    }
-
-    /**
-     * The folder for the files of a node. It is where an earlier version had it, unless the node
-     * was started in {@code server.data_dir} since.
-     */
-    static Path dataDirectory(Config config, NodeId self) {
-        Path own = Path.of(config.text(ConfigSchema.DATA_DIR)).resolve("node-" + self);
-        return new NodeFolder(own).isNoted() ? own : config.earlierData().getOrDefault(self, own);
     }
 
     private static String clientAddress(Config config, List<Member> members, NodeId self) {

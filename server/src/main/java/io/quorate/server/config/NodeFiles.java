@@ -32,26 +32,12 @@ public final class NodeFiles {
      */
     public static List<Mistake> mistakes(Config config, NodeId self) {
         NodeFiles files = new NodeFiles(config, self);
-        files.checkData();
+        LegacyPaths.ambiguity(config, self)
+                .ifPresent(problem -> files.mistake(ConfigSchema.DATA_DIR, problem));
         files.checkClients();
         files.checkPeers();
         files.mistakes.sort(Mistake.IN_READING_ORDER);
         return files.mistakes;
-    }
-
-    /** Refuses to guess between two folders in which the node was. */
-    private void checkData() {
-        Path own = NodeConfigs.dataDirectory(config, self);
-        Path earlier = config.earlierData().getOrDefault(self, own);
-        if (!earlier.equals(own)) {
-            mistake(
-                    ConfigSchema.DATA_DIR,
-                    "may mean two folders with files of node "
-                            + self
-                            + ": "
-                            + EarlierData.choice(
-                                    own.resolveSibling(""), earlier.resolveSibling("")));
-        }
     }
 
     private void checkClients() {
@@ -97,11 +83,10 @@ public final class NodeFiles {
     }
 
     private void checkPeers() {
-        boolean isStandalone =
-                config.text(ConfigSchema.MODE).equals(DeploymentMode.STANDALONE.word());
+
         Optional<TransportProvider> transport =
                 Providers.transports().find(config.text(ConfigSchema.TRANSPORT));
-        if (isStandalone || transport.isEmpty() || !hasClusterName()) {
+        if (config.isStandalone() || transport.isEmpty() || !hasClusterName()) {
             return;
         }
         transport

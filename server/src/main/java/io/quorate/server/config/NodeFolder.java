@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  */
 public final class NodeFolder {
 
-    private static final String NOTE = "started-by";
+    private static final String MARKER = "started-by";
 
     /** A folder at the root of some file systems. */
     private static final String LOST_AND_FOUND = "lost+found";
@@ -41,30 +41,17 @@ public final class NodeFolder {
         }
     }
 
-    /** Whether nodes keep files in a {@code server.data_dir}. */
-    static boolean someIn(Path dataDirectory) {
-        return !allIn(dataDirectory).isEmpty();
-    }
-
-    /**
-     * Whether nodes keep files in a {@code server.data_dir}, and no other config has started all of
-     * them since.
-     */
-    static boolean someFreeFor(Path config, Path dataDirectory) {
-        return !freeFor(config, dataDirectory).isEmpty();
-    }
-
     /** The folders with files in a {@code server.data_dir} that no other config has used since. */
-    static Map<NodeId, Path> freeFor(Path config, Path dataDirectory) {
-        Map<NodeId, Path> free = new TreeMap<>();
+    static Map<NodeId, Path> availableTo(Path config, Path dataDirectory) {
+        Map<NodeId, Path> available = new TreeMap<>();
         allIn(dataDirectory)
                 .forEach(
                         (node, folder) -> {
                             if (folder.otherConfig(config).isEmpty()) {
-                                free.put(node, folder.folder);
+                                available.put(node, folder.folder);
                             }
                         });
-        return free;
+        return available;
     }
 
     /** The nodes that keep files in a {@code server.data_dir}. */
@@ -87,12 +74,12 @@ public final class NodeFolder {
     }
 
     /** Whether a node was started here by a version that notes it. */
-    boolean isNoted() {
-        return Files.exists(note());
+    boolean hasMarker() {
+        return Files.exists(marker());
     }
 
-    private Path note() {
-        return folder.resolve(NOTE);
+    private Path marker() {
+        return folder.resolve(MARKER);
     }
 
     /**
@@ -100,7 +87,7 @@ public final class NodeFolder {
      */
     public Optional<Path> otherConfig(Path config) {
         try {
-            List<String> lines = Files.readAllLines(note());
+            List<String> lines = Files.readAllLines(marker());
             Path other = Path.of(lines.get(0));
             boolean isCopy = !Files.isSameFile(Path.of(lines.get(1)), folder);
             return isCopy || Files.isSameFile(other, config)
@@ -124,7 +111,7 @@ public final class NodeFolder {
         List<String> lines =
                 List.of(PlainPath.of(config).toString(), PlainPath.of(folder).toString());
         try {
-            Files.write(note(), lines);
+            Files.write(marker(), lines);
         } catch (IOException e) {
             // The node works without the note, but cannot recognize another config then.
         }

@@ -49,15 +49,11 @@ public enum Part {
 
     /** All providers of this part. */
     public Providers<? extends Provider> providers() {
-        switch (this) {
-            case ENGINE:
-                return Providers.engines();
-            case TRANSPORT:
-                return Providers.transports();
-            case STORAGE:
-                return Providers.storages();
-            default:
-                return KvStoreProvider.all();
-        }
+        return switch (this) {
+            case ENGINE -> Providers.engines();
+            case TRANSPORT -> Providers.transports();
+            case STORAGE -> Providers.storages();
+            case STORE -> KvStoreProvider.all();
+        };
     }
 }

@@ -33,18 +33,14 @@ public final class DivergenceMark {
         DurableFiles.createDirectories(directory);
         DurableFiles.write(
                 file,
-                POSITION
-                        + "="
-                        + why.position()
-                        + "\n"
-                        + OWN
-                        + "="
-                        + why.own().toHex()
-                        + "\n"
-                        + MAJORITY
-                        + "="
-                        + why.majority().toHex()
-                        + "\n");
+                "%s=%s\n%s=%s\n%s=%s\n"
+                        .formatted(
+                                POSITION,
+                                why.position(),
+                                OWN,
+                                why.own().toHex(),
+                                MAJORITY,
+                                why.majority().toHex()));
     }
 
     /**

@@ -4,9 +4,9 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Decision;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
+import io.quorate.server.trial.UnavailableSnapshot;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -86,7 +86,11 @@ public final class RebuiltStateMachine implements StateMachine {
 
     @Override
     public StateSnapshot prepareSnapshot() {
-        return met ? machine.prepareSnapshot() : new None(behind);
+        return met
+                ? machine.prepareSnapshot()
+                : new UnavailableSnapshot(
+                        behind,
+                        "the rebuilt state is ahead of position " + behind + "; try again later");
     }
 
     @Override
@@ -106,19 +110,5 @@ public final class RebuiltStateMachine implements StateMachine {
     @Override
     public void close() {
         machine.close();
-    }
-
-    /** Takes the place of a snapshot that cannot be taken, because the state is ahead. */
-    private record None(long position) implements StateSnapshot {
-        @Override
-        public void writeTo(OutputStream out) throws IOException {
-            throw new IOException(
-                    "the rebuilt state is ahead of position " + position + "; try again later");
-        }
-
-        @Override
-        public void close() {
-            // Nothing is held.
-        }
     }
 }

@@ -1,72 +1,48 @@
 package io.quorate.server.forms;
 
+import static java.util.Map.entry;
+
 import java.util.List;
+import java.util.Map;
 
 /** Keys that mean the same in all forms, or are in one alone and mean one setting. */
 final class SharedKeys {
 
-    /**
-     * A key with the same meaning as a setting.
-     *
-     * @param key the key in the file
-     * @param setting the key in Quorate
-     * @param unit the unit that the setting needs after the number, such as {@code ms}
-     */
-    private record Same(String key, String setting, String unit) {}
-
-    private static final List<Same> SAME =
+    /** The dialects' keys, each with the setting that takes its value. */
+    private static final List<Map.Entry<String, String>> SETTINGS =
             List.of(
-                    new Same("consensus.type", "consensus.engine", ""),
-                    new Same("consensus.storage_type", "consensus.storage", ""),
-                    new Same(
+                    entry("consensus.type", "consensus.engine"),
+                    entry("consensus.storage_type", "consensus.storage"),
+                    entry(
                             "consensus.performance.max_concurrent_requests",
-                            "consensus.pending_proposals_max",
-                            ""),
-                    new Same(
-                            "consensus.network.connect_timeout_ms",
-                            "transport.grpc.connect_timeout",
-                            "ms"),
-                    new Same(
-                            "consensus.network.request_timeout_ms",
-                            "consensus.proposal_timeout",
-                            "ms"),
-                    new Same("cluster.health_check_interval_ms", "transport.grpc.keepalive", "ms"),
-                    new Same("cluster.node_timeout_ms", "transport.grpc.keepalive_timeout", "ms"),
-                    new Same("database.base_path", "server.data_dir", ""),
-                    new Same("node_config.data_dir", "server.data_dir", ""),
-                    new Same(
-                            "raft_config.heartbeat_interval_ms",
-                            "consensus.raft.heartbeat_interval",
-                            "ms"),
-                    new Same(
+                            "consensus.pending_proposals_max"),
+                    entry("consensus.network.connect_timeout_ms", "transport.grpc.connect_timeout"),
+                    entry("consensus.network.request_timeout_ms", "consensus.proposal_timeout"),
+                    entry("cluster.health_check_interval_ms", "transport.grpc.keepalive"),
+                    entry("cluster.node_timeout_ms", "transport.grpc.keepalive_timeout"),
+                    entry("database.base_path", "server.data_dir"),
+                    entry("node_config.data_dir", "server.data_dir"),
+                    entry("raft_config.heartbeat_interval_ms", "consensus.raft.heartbeat_interval"),
+                    entry(
                             "raft_config.election_timeout_min_ms",
-                            "consensus.raft.election_timeout_min",
-                            "ms"),
-                    new Same(
+                            "consensus.raft.election_timeout_min"),
+                    entry(
                             "raft_config.election_timeout_max_ms",
-                            "consensus.raft.election_timeout_max",
-                            "ms"),
-                    new Same(
-                            "raft_config.raft_rpc_timeout_secs",
-                            "transport.grpc.keepalive_timeout",
-                            "s"),
-                    new Same(
+                            "consensus.raft.election_timeout_max"),
+                    entry("raft_config.raft_rpc_timeout_secs", "transport.grpc.keepalive_timeout"),
+                    entry(
                             "raft_config.snapshot_interval_entries",
-                            "consensus.raft.snapshot_entries",
-                            ""),
-                    new Same("limits.max_key_size_bytes", "kv.key_bytes_max", ""),
-                    new Same("limits.max_value_size_bytes", "kv.value_bytes_max", ""));
+                            "consensus.raft.snapshot_entries"),
+                    entry("limits.max_key_size_bytes", "kv.key_bytes_max"),
+                    entry("limits.max_value_size_bytes", "kv.value_bytes_max"));
 
     private SharedKeys() {}
 
     static void read(GivenKeys keys, Translation into) {
-        for (Same same : SAME) {
-            keys.take(same.key())
-                    .ifPresent(
-                            value ->
-                                    into.set(
-                                            same.setting(),
-                                            value.with(value.text().strip() + same.unit())));
+        for (Map.Entry<String, String> same : SETTINGS) {
+            keys.take(same.getKey())
+                    .map(value -> value.with(value.text().strip() + unitOf(same.getKey())))
+                    .ifPresent(value -> into.set(same.getValue(), value));
         }
         Given storage = into.values().get("consensus.storage");
         if (storage != null && storage.text().equals("memory")) {
@@ -107,5 +83,13 @@ final class SharedKeys {
                             into.set(prefix + "election_timeout_min", least);
                             into.set(prefix + "election_timeout_max", time.with(twice + "ms"));
                         });
+    }
+
+    /** The dialects name the unit in the key; Quorate needs it after the number. */
+    private static String unitOf(String key) {
+        if (key.endsWith("_secs")) {
+            return "s";
+        }
+        return key.endsWith("_ms") ? "ms" : "";
     }
 }

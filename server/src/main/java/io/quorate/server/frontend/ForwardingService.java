@@ -192,24 +192,15 @@ final class ForwardingService implements KvService {
         }
         if (isOpen) {
             return KvFailure.answer(
-                    ErrorDetail.newBuilder()
-                            .setCode(KvErrorCode.OUTCOME_UNKNOWN)
-                            .setMessage(
-                                    "the write was passed to the leader, and its outcome is"
-                                            + " unknown: "
-                                            + bounded(detail))
-                            .setOutcomeUnknown(true)
-                            .build());
+                    KvErrorCode.OUTCOME_UNKNOWN,
+                    "the write was passed to the leader, and its outcome is unknown: "
+                            + bounded(detail),
+                    true);
         }
         return leadsNoMore
                 ? refusal
-                : KvFailure.answer(
-                        refusal.detail().toBuilder()
-                                .setMessage(
-                                        refusal.getMessage()
-                                                + "; this node could not ask it: "
-                                                + bounded(detail))
-                                .build());
+                : refusal.withMessage(
+                        refusal.getMessage() + "; this node could not ask it: " + bounded(detail));
     }
 
     private static String bounded(ErrorDetail detail) {

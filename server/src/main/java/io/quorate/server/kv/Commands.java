@@ -34,34 +34,32 @@ public final class Commands {
      * @throws KvException if it is invalid
      */
     static KvCommand.Action action(WriteRequest request) {
-        switch (request.getOperationCase()) {
-            case PUT:
-                return new KvCommand.Write(
-                        new KvOperation.Put(
-                                request.getPut().getColumnFamily(),
-                                bytes(request.getPut().getKey()),
-                                bytes(request.getPut().getValue())));
-            case DELETE:
-                return new KvCommand.Write(
-                        new KvOperation.Delete(
-                                request.getDelete().getColumnFamily(),
-                                bytes(request.getDelete().getKey())));
-            case CREATE_COLUMN_FAMILY:
-                return new KvCommand.Write(
-                        new KvOperation.CreateColumnFamily(
-                                request.getCreateColumnFamily().getName()));
-            case DROP_COLUMN_FAMILY:
-                return new KvCommand.Write(
-                        new KvOperation.DropColumnFamily(request.getDropColumnFamily().getName()));
-            case COMMIT:
-                return new KvCommand.Commit(transaction(request.getCommit()));
-            case OPEN_SESSION:
-                return new KvCommand.OpenSession(request.getOpenSession().getLeaseMillis());
-            case END_SESSION:
-                return new KvCommand.EndSession(request.getEndSession().getSession());
-            default:
-                throw new KvException(new KvError.Invalid("the request names no operation"));
-        }
+        return switch (request.getOperationCase()) {
+            case PUT ->
+                    new KvCommand.Write(
+                            new KvOperation.Put(
+                                    request.getPut().getColumnFamily(),
+                                    bytes(request.getPut().getKey()),
+                                    bytes(request.getPut().getValue())));
+            case DELETE ->
+                    new KvCommand.Write(
+                            new KvOperation.Delete(
+                                    request.getDelete().getColumnFamily(),
+                                    bytes(request.getDelete().getKey())));
+            case CREATE_COLUMN_FAMILY ->
+                    new KvCommand.Write(
+                            new KvOperation.CreateColumnFamily(
+                                    request.getCreateColumnFamily().getName()));
+            case DROP_COLUMN_FAMILY ->
+                    new KvCommand.Write(
+                            new KvOperation.DropColumnFamily(
+                                    request.getDropColumnFamily().getName()));
+            case COMMIT -> new KvCommand.Commit(transaction(request.getCommit()));
+            case OPEN_SESSION ->
+                    new KvCommand.OpenSession(request.getOpenSession().getLeaseMillis());
+            case END_SESSION -> new KvCommand.EndSession(request.getEndSession().getSession());
+            default -> throw new KvException(new KvError.Invalid("the request names no operation"));
+        };
     }
 
     /** The program that a request calls; empty if it is another command. */
@@ -98,17 +96,14 @@ public final class Commands {
     }
 
     private static Transaction transaction(Commit commit) {
-        List<Mutation> mutations = new ArrayList<>(commit.getMutationsCount());
-        for (io.quorate.kv.v1.Mutation mutation : commit.getMutationsList()) {
-            mutations.add(mutation(mutation));
-        }
+
         return new Transaction(
                 commit.hasReadVersion()
                         ? OptionalLong.of(commit.getReadVersion())
                         : OptionalLong.empty(),
                 ranges(commit.getReadsList()),
                 ranges(commit.getWriteConflictsList()),
-                mutations);
+                commit.getMutationsList().stream().map(Commands::mutation).toList());
     }
 
     private static List<KeyRange> ranges(List<io.quorate.kv.v1.KeyRange> messages) {
@@ -129,25 +124,22 @@ public final class Commands {
         String family = mutation.getColumnFamily();
         Bytes key = bytes(mutation.getKey());
         Bytes value = bytes(mutation.getValue());
-        switch (mutation.getKind()) {
-            case PUT:
-                return new Mutation.Put(family, key, value);
-            case DELETE:
-                return new Mutation.Delete(family, key);
-            case DELETE_RANGE:
-                return new Mutation.DeleteRange(
-                        family,
-                        key,
-                        mutation.hasEnd()
-                                ? Optional.of(bytes(mutation.getEnd()))
-                                : Optional.empty());
-            case PUT_STAMPED_KEY:
-                return new Mutation.PutStampedKey(family, key, value);
-            case PUT_STAMPED_VALUE:
-                return new Mutation.PutStampedValue(family, key, value);
-            default:
-                throw new KvException(new KvError.Invalid("a mutation's kind is not known here"));
-        }
+        return switch (mutation.getKind()) {
+            case PUT -> new Mutation.Put(family, key, value);
+            case DELETE -> new Mutation.Delete(family, key);
+            case DELETE_RANGE ->
+                    new Mutation.DeleteRange(
+                            family,
+                            key,
+                            mutation.hasEnd()
+                                    ? Optional.of(bytes(mutation.getEnd()))
+                                    : Optional.empty());
+            case PUT_STAMPED_KEY -> new Mutation.PutStampedKey(family, key, value);
+            case PUT_STAMPED_VALUE -> new Mutation.PutStampedValue(family, key, value);
+            default ->
+                    throw new KvException(
+                            new KvError.Invalid("a mutation's kind is not known here"));
+        };
     }
 
     /**
@@ -171,7 +163,7 @@ public final class Commands {
                 Duration.ofMillis(millis < 0 ? most : Math.min(millis, most)));
     }
 
-    private static Bytes bytes(ByteString bytes) {
+    static Bytes bytes(ByteString bytes) {
         return Bytes.wrap(bytes.toByteArray());
     }
 }

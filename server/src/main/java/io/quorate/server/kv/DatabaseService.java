@@ -130,7 +130,7 @@ public final class DatabaseService {
 
     private CompletionStage<Optional<Bytes>> get(GetRequest request) {
         String family = request.getColumnFamily();
-        Bytes key = bytes(request.getKey());
+        Bytes key = Commands.bytes(request.getKey());
         ReadMode mode = mode(request.getFreshness());
         return request.hasVersion()
                 ? database.snapshotGet(family, key, request.getVersion(), mode)
@@ -156,8 +156,8 @@ public final class DatabaseService {
         int asked = request.getLimit() < 0 ? RANGE_ENTRIES_MAX : request.getLimit();
         return new RangeQuery(
                 request.getColumnFamily(),
-                bytes(request.getBegin()),
-                request.hasEnd() ? Optional.of(bytes(request.getEnd())) : Optional.empty(),
+                Commands.bytes(request.getBegin()),
+                request.hasEnd() ? Optional.of(Commands.bytes(request.getEnd())) : Optional.empty(),
                 request.getOffset() < 0 ? Integer.MAX_VALUE : request.getOffset(),
                 asked == 0 ? RANGE_ENTRIES_DEFAULT : Math.min(asked, RANGE_ENTRIES_MAX),
                 request.getReverse(),
@@ -181,18 +181,14 @@ public final class DatabaseService {
     }
 
     private static ReadMode mode(Freshness freshness) {
-        switch (freshness.getKind()) {
-            case LINEARIZABLE:
-                return ReadMode.LINEARIZABLE;
-            case LEASE:
-                return ReadMode.LEASE;
-            case QUORUM:
-                return ReadMode.QUORUM;
-            case STALE:
-                return new ReadMode.Stale(staleness(freshness.getStalenessMillis()));
-            default:
-                throw new KvException(new KvError.Invalid("the freshness is not known here"));
-        }
+        return switch (freshness.getKind()) {
+            case LINEARIZABLE -> ReadMode.LINEARIZABLE;
+            case LEASE -> ReadMode.LEASE;
+            case QUORUM -> ReadMode.QUORUM;
+            case STALE -> new ReadMode.Stale(staleness(freshness.getStalenessMillis()));
+            default ->
+                    throw new KvException(new KvError.Invalid("the freshness is not known here"));
+        };
     }
 
     private static Duration staleness(long millis) {
@@ -200,11 +196,7 @@ public final class DatabaseService {
         return Duration.ofMillis(Math.min(bounded, Duration.ofDays(365).toMillis()));
     }
 
-    private static Bytes bytes(ByteString bytes) {
-        return Bytes.wrap(bytes.toByteArray());
-    }
-
-    private static ByteString proto(Bytes bytes) {
+    static ByteString proto(Bytes bytes) {
         return UnsafeByteOperations.unsafeWrap(bytes.asByteBuffer());
     }
 }

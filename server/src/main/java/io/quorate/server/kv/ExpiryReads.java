@@ -13,7 +13,6 @@ import io.quorate.kv.state.VersionedStore;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -106,18 +105,13 @@ final class ExpiryReads {
         return reader.read(mode, () -> query.apply(clock.getAsLong()))
                 .exceptionallyCompose(
                         failure -> {
-                            Throwable cause =
-                                    failure instanceof CompletionException
-                                            ? failure.getCause()
-                                            : failure;
-                            return cause instanceof OverdueException overdue
-                                    ? tick(mode, overdue)
-                                            .thenCompose(
-                                                    settled ->
-                                                            reader.read(
-                                                                    mode,
-                                                                    () -> query.apply(NO_CLOCK)))
-                                    : CompletableFuture.failedStage(failure);
+                            if (!(Failures.unwrap(failure) instanceof OverdueException overdue)) {
+                                return CompletableFuture.failedStage(failure);
+                            }
+                            return tick(mode, overdue)
+                                    .thenCompose(
+                                            settled ->
+                                                    reader.read(mode, () -> query.apply(NO_CLOCK)));
                         });
     }
 

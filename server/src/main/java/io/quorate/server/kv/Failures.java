@@ -61,11 +61,7 @@ public final class Failures {
     private final Function<Member, String> clientAddress;
     private final Supplier<Optional<String>> whyNobodyLeads;
 
-    /**
-     * Creates it for the clients of one protocol.
-     *
-     * @param clientAddress the address at which a member serves them; empty if it is not known
-     */
+    /** Creates a mapping that does not explain why there is no leader. */
     public Failures(Function<Member, String> clientAddress) {
         this(clientAddress, Optional::empty);
     }
@@ -85,11 +81,14 @@ public final class Failures {
 
     /** The failure of a call. */
     public KvFailure of(Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null
-                        ? failure.getCause()
-                        : failure;
+        Throwable cause = unwrap(failure);
         return cause instanceof KvFailure mapped ? mapped : KvFailure.answer(detail(cause));
+    }
+
+    /** The failure of a stage, without the exception in which a dependent stage wraps it. */
+    public static Throwable unwrap(Throwable failure) {
+        Throwable cause = failure.getCause();
+        return failure instanceof CompletionException && cause != null ? cause : failure;
     }
 
     private ErrorDetail detail(Throwable cause) {
@@ -100,9 +99,7 @@ public final class Failures {
             return detail(KvErrorCode.PROGRAM_MISSING, String.valueOf(cause.getMessage()));
         }
         if (cause instanceof OutcomeUnknownException unknown) {
-            return ErrorDetail.newBuilder()
-                    .setCode(KvErrorCode.OUTCOME_UNKNOWN)
-                    .setMessage(bounded(unknown.reason()))
+            return detail(KvErrorCode.OUTCOME_UNKNOWN, unknown.reason()).toBuilder()
                     .setOutcomeUnknown(true)
                     .build();
         }
@@ -117,13 +114,14 @@ public final class Failures {
         String code = Objects.requireNonNull(CODES.get(error.getClass()));
         ErrorDetail.Builder detail =
                 ErrorDetail.newBuilder().setCode(code).setMessage(bounded(error.message()));
-        if (error instanceof ConsensusError.NotLeader unled && unled.leader().isEmpty()) {
-            whyNobodyLeads
-                    .get()
-                    .ifPresent(why -> detail.setMessage(bounded(error.message() + ": " + why)));
-        }
         if (error instanceof ConsensusError.NotLeader notLeader) {
-            notLeader.leader().ifPresent(leader -> name(leader, detail));
+            if (notLeader.leader().isPresent()) {
+                name(notLeader.leader().get(), detail);
+            } else {
+                whyNobodyLeads
+                        .get()
+                        .ifPresent(why -> detail.setMessage(bounded(error.message() + ": " + why)));
+            }
         }
         return detail.build();
     }

@@ -27,6 +27,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -65,56 +66,53 @@ public final class FaultyDatabase implements KvDatabase {
         boolean isCommit = action instanceof KvCommand.Commit;
         Optional<Fault.Kind> fault =
                 faults.next(isCommit ? Fault.Operation.COMMIT : Fault.Operation.WRITE);
-        if (fault.isEmpty()) {
-            return database.execute(action, session);
-        }
-        if (fault.get() == Fault.Kind.TIMEOUT) {
-            return database.execute(action, session)
-                    .thenApply(
-                            version -> {
-                                throw lost(version);
-                            });
-        }
-        if (fault.get() == Fault.Kind.CONFLICT && action instanceof KvCommand.Commit commit) {
+        if (fault.equals(Optional.of(Fault.Kind.CONFLICT))
+                && action instanceof KvCommand.Commit commit) {
             long read = commit.transaction().readVersion().orElse(0);
             long now = database.statistics().version();
             return CompletableFuture.failedStage(
                     new KvException(new KvError.Conflict(read, Math.max(read + 1, now))));
         }
-        return CompletableFuture.failedStage(failure(fault.get()));
+        return writing(fault, () -> database.execute(action, session), version -> version);
     }
 
     @Override
     public CompletionStage<KvOutcome.Replied> run(
             KvCommand.Run run, Optional<SessionCall> session) {
-        Optional<Fault.Kind> fault = faults.next(Fault.Operation.WRITE);
-        if (fault.isEmpty()) {
-            return database.run(run, session);
-        }
-        return fault.get() == Fault.Kind.TIMEOUT
-                ? database.run(run, session)
-                        .thenApply(
-                                replied -> {
-                                    throw lost(replied.version());
-                                })
-                : CompletableFuture.failedStage(failure(fault.get()));
+        return writing(
+                faults.next(Fault.Operation.WRITE),
+                () -> database.run(run, session),
+                KvOutcome.Replied::version);
     }
 
-    /** Hides the version at which the write was done. */
-    private static RuntimeException lost(long version) {
-        return new OutcomeUnknownException("a simulated loss of the answer of version " + version);
+    /** A simulated timeout lets the write happen, and then reports an unknown outcome. */
+    private static <T> CompletionStage<T> writing(
+            Optional<Fault.Kind> fault,
+            Supplier<CompletionStage<T>> write,
+            ToLongFunction<T> version) {
+        if (fault.isEmpty()) {
+            return write.get();
+        }
+        if (fault.get() != Fault.Kind.TIMEOUT) {
+            return CompletableFuture.failedStage(failure(fault.get()));
+        }
+        return write.get()
+                .thenApply(
+                        done -> {
+                            throw new OutcomeUnknownException(
+                                    "a simulated loss of the answer of version "
+                                            + version.applyAsLong(done));
+                        });
     }
 
     private static RuntimeException failure(Fault.Kind kind) {
-        switch (kind) {
-            case TIMEOUT:
-                return new ConsensusError.Timeout(Duration.ZERO).asException();
-            case CORRUPTION:
-                return new ConsensusError.Corrupt("a simulated file", 0, "the damage is simulated")
-                        .asException();
-            default:
-                return new ConsensusError.Closed().asException();
-        }
+        return switch (kind) {
+            case TIMEOUT -> new ConsensusError.Timeout(Duration.ZERO).asException();
+            case CORRUPTION ->
+                    new ConsensusError.Corrupt("a simulated file", 0, "the damage is simulated")
+                            .asException();
+            default -> new ConsensusError.Closed().asException();
+        };
     }
 
     private <T> CompletionStage<T> reading(

@@ -7,8 +7,8 @@ import io.quorate.kv.ChangePage;
 import io.quorate.kv.ChangeQuery;
 import io.quorate.kv.KvChange;
 import io.quorate.kv.KvDatabase;
+import io.quorate.kv.protocol.KvStream;
 import java.time.Duration;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Invariant: one page is read at a time, and each begins where the last one ended.
  */
-final class Watch {
+final class Watch implements KvStream {
 
     /** A node that has lost contact for longer serves no watches, since it gets no new changes. */
     private static final ReadMode IN_TOUCH = new ReadMode.Stale(Duration.ofSeconds(10));
@@ -95,7 +95,8 @@ final class Watch {
     }
 
     /** Called when there may be more changes, or more room. */
-    void wake() {
+    @Override
+    public void wake() {
         ChangeQuery next;
         synchronized (this) {
             again = reading;
@@ -190,11 +191,7 @@ final class Watch {
     }
 
     private static boolean isPassing(Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null
-                        ? failure.getCause()
-                        : failure;
-        if (!(cause instanceof ConsensusException refusal)) {
+        if (!(Failures.unwrap(failure) instanceof ConsensusException refusal)) {
             return false;
         }
         ConsensusError error = refusal.error();
@@ -219,7 +216,8 @@ final class Watch {
     }
 
     /** Called when the client has gone. */
-    void cancel() {
+    @Override
+    public void cancel() {
         synchronized (this) {
             ended = true;
             release();

@@ -1,7 +1,5 @@
 package io.quorate.server.kv;
 
-import com.google.protobuf.UnsafeByteOperations;
-import io.quorate.api.Bytes;
 import io.quorate.kv.ChangePage;
 import io.quorate.kv.ChangeQuery;
 import io.quorate.kv.KvChange;
@@ -27,22 +25,12 @@ final class WatchReplies implements Watch.Client {
         ChangeQuery query =
                 new ChangeQuery(
                         request.getColumnFamily(),
-                        Bytes.wrap(request.getPrefix().toByteArray()),
+                        Commands.bytes(request.getPrefix()),
                         request.getFromVersion());
 
         Watch watch = watches.make(query, new WatchReplies(sink, failures));
         watches.begin(watch);
-        return new KvStream() {
-            @Override
-            public void wake() {
-                watch.wake();
-            }
-
-            @Override
-            public void cancel() {
-                watch.cancel();
-            }
-        };
+        return watch;
     }
 
     @Override
@@ -57,12 +45,8 @@ final class WatchReplies implements Watch.Client {
             Change.Builder message =
                     Change.newBuilder()
                             .setVersion(change.version())
-                            .setKey(UnsafeByteOperations.unsafeWrap(change.key().asByteBuffer()));
-            change.value()
-                    .ifPresent(
-                            value ->
-                                    message.setValue(
-                                            UnsafeByteOperations.unsafeWrap(value.asByteBuffer())));
+                            .setKey(DatabaseService.proto(change.key()));
+            change.value().map(DatabaseService::proto).ifPresent(message::setValue);
             reply.addChanges(message);
         }
         sink.send(reply.build());

@@ -2,10 +2,10 @@ package io.quorate.server.log;
 
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /**
  * Limits the lines of one kind in a window of time, and counts those left out. A logger has at most
@@ -97,33 +97,31 @@ final class LineLimit {
 
     /** The lines left out in windows that are over; reports each once. */
     List<LeftOut> leftOut(long now) {
-        return told(now, false);
+        return drain(window -> window.isOver(now));
     }
 
     /** The lines left out in all windows, over or not. */
     List<LeftOut> allLeftOut() {
-        return told(0, true);
+        return drain(window -> true);
     }
 
-    private List<LeftOut> told(long now, boolean all) {
-        List<LeftOut> told = new ArrayList<>();
-        windows.forEach(
-                (logger, kinds) -> {
-                    Iterator<Map.Entry<Kind, Window>> entries = kinds.entrySet().iterator();
-                    while (entries.hasNext()) {
-                        Map.Entry<Kind, Window> entry = entries.next();
-                        Window window = entry.getValue();
-                        if (!all && !window.isOver(now)) {
-                            continue;
-                        }
-                        entries.remove();
-                        if (window.leftOut > 0) {
-                            Kind kind = entry.getKey();
-                            told.add(
-                                    new LeftOut(logger, kind.level(), kind.text(), window.leftOut));
-                        }
-                    }
-                });
-        return told;
+    private List<LeftOut> drain(Predicate<Window> isDue) {
+        List<LeftOut> drained = new ArrayList<>();
+        for (Map.Entry<String, Map<Kind, Window>> logger : windows.entrySet()) {
+            logger.getValue()
+                    .forEach(
+                            (kind, window) -> {
+                                if (isDue.test(window) && window.leftOut > 0) {
+                                    drained.add(
+                                            new LeftOut(
+                                                    logger.getKey(),
+                                                    kind.level(),
+                                                    kind.text(),
+                                                    window.leftOut));
+                                }
+                            });
+            logger.getValue().values().removeIf(isDue);
+        }
+        return drained;
     }
 }

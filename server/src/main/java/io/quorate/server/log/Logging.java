@@ -53,12 +53,9 @@ public final class Logging {
 
     /** The present level, in lower case; empty if the process does not log through logback. */
     public static Optional<String> level() {
-        ILoggerFactory factory = LoggerFactory.getILoggerFactory();
-        if (!(factory instanceof LoggerContext context)) {
-            return Optional.empty();
-        }
-        Level level = context.getLogger(OWN).getEffectiveLevel();
-        return Optional.of(level.toString().toLowerCase(Locale.ROOT));
+        return logback()
+                .map(context -> context.getLogger(OWN).getEffectiveLevel())
+                .map(level -> level.toString().toLowerCase(Locale.ROOT));
     }
 
     /**
@@ -67,12 +64,14 @@ public final class Logging {
      * @return false if the process does not log through logback
      */
     public static boolean setLevel(LogConfig.Level level) {
-        ILoggerFactory factory = LoggerFactory.getILoggerFactory();
-        if (!(factory instanceof LoggerContext context)) {
-            return false;
-        }
-        setLevel(context, level);
-        return true;
+        logback().ifPresent(context -> setLevel(context, level));
+        return logback().isPresent();
+    }
+
+    private static Optional<LoggerContext> logback() {
+        return LoggerFactory.getILoggerFactory() instanceof LoggerContext context
+                ? Optional.of(context)
+                : Optional.empty();
     }
 
     /**

@@ -30,7 +30,7 @@ final class ClusterWatch implements NodeService {
     private static final long IDLE_MILLIS_MAX = 30_000;
 
     private final NodeView self;
-    private final RecentPast past;
+    private final NodeHistory history;
     private final PeerConnections connections;
     private final Optional<KvTls> tls;
     private final Scheduler scheduler;
@@ -45,7 +45,7 @@ final class ClusterWatch implements NodeService {
             PeerConnections connections,
             Scheduler scheduler) {
         this.self = self;
-        this.past = history.past();
+        this.history = history;
         this.connections = connections;
         this.tls = config.clients().asClient().tls();
         this.scheduler = scheduler;
@@ -99,7 +99,7 @@ final class ClusterWatch implements NodeService {
     private CompletableFuture<StatusReply> ownStatus(StatusRequest request) {
         return CompletableFuture.completedFuture(
                 self.status().toBuilder()
-                        .setPast(past.after(request.getPastAfterMillis()))
+                        .setPast(history.after(request.getPastAfterMillis()))
                         .build());
     }
 

@@ -8,6 +8,8 @@ import io.quorate.api.Bytes;
 import io.quorate.api.HostPort;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvTls;
+import io.quorate.server.config.NodeConfig;
+import io.quorate.server.json.Json;
 import io.quorate.server.thread.DaemonThreads;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -51,12 +53,13 @@ final class HttpFrontEnd implements AutoCloseable {
     private final Responder pages;
 
     /**
-     * Starts to listen.
+     * Starts to listen at the node's HTTP address.
      *
-     * @param tls absent for none
-     * @throws IllegalStateException if the node cannot listen at the address
+     * @throws IllegalStateException if the node cannot listen there
      */
-    HttpFrontEnd(String address, Optional<KvTls> tls, Responder pages) {
+    HttpFrontEnd(NodeConfig config, Responder pages) {
+        String address = config.httpAddress();
+        Optional<KvTls> tls = config.clients().tls().filter(files -> config.httpTls());
         HostPort listen = HostPort.findLenient(address).orElseThrow();
         this.host = listen.host();
         this.pages = pages;
@@ -201,7 +204,7 @@ final class HttpFrontEnd implements AutoCloseable {
             return new Reply(status, "text/plain; charset=utf-8", Bytes.utf8(text + "\n"));
         }
 
-        static Reply json(String json) {
+        static Reply json(Json json) {
             return new Reply(200, "application/json; charset=utf-8", Bytes.utf8(json + "\n"));
         }
     }

@@ -43,11 +43,7 @@ final class HttpService implements NodeService {
         Pages created = pages.get();
         // After a repair, the probes still listen at the same address.
         probes.stop();
-        http =
-                new HttpFrontEnd(
-                        config.httpAddress(),
-                        config.clients().tls().filter(tls -> config.httpTls()),
-                        created);
+        http = new HttpFrontEnd(config, created);
         ports.setHttpAddress(http.address());
         LOG.info(
                 "node {} shows itself at {}://{}",

@@ -17,9 +17,13 @@ import io.quorate.kv.v1.FrontEndStatus;
 import io.quorate.kv.v1.LinkStatus;
 import io.quorate.kv.v1.MemberStatus;
 import io.quorate.kv.v1.StatusReply;
+import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeSet;
+import java.util.function.DoubleSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import org.slf4j.Logger;
@@ -53,9 +57,11 @@ final class Metrics implements AutoCloseable {
         bindNode();
         bindStore();
         status.getFrontEndsList().forEach(frontEnd -> bindFrontEnd(frontEnd.getProtocol()));
-        Gauge.builder("quorate.clock.ahead.seconds", this::clockAheadSeconds)
-                .description("How far the node's clock is ahead of most; not a number if unknown.")
-                .register(registry);
+        gauge(
+                "clock.ahead.seconds",
+                "How far the node's clock is ahead of the median; not a number if unknown.",
+                Tags.empty(),
+                this::clockAheadSeconds);
     }
 
     private double clockAheadSeconds() {
@@ -106,19 +112,19 @@ final class Metrics implements AutoCloseable {
     }
 
     private Gauge bindInfo() {
-        return Gauge.builder("quorate.node.info", () -> 1)
-                .description("The parts of the node; always 1.")
-                .tags(
-                        Tags.of(
-                                "node", String.valueOf(status.getNode()),
-                                "cluster", status.getCluster(),
-                                "mode", status.getMode(),
-                                "engine", status.getEngine(),
-                                "transport", status.getTransport(),
-                                "storage", status.getStorage(),
-                                "store", status.getStore(),
-                                "version", status.getVersion()))
-                .register(registry);
+        return gauge(
+                "node.info",
+                "The parts of the node; always 1.",
+                Tags.of(
+                        "node", String.valueOf(status.getNode()),
+                        "cluster", status.getCluster(),
+                        "mode", status.getMode(),
+                        "engine", status.getEngine(),
+                        "transport", status.getTransport(),
+                        "storage", status.getStorage(),
+                        "store", status.getStore(),
+                        "version", status.getVersion()),
+                () -> 1);
     }
 
     private void bindNode() {
@@ -156,9 +162,7 @@ final class Metrics implements AutoCloseable {
     }
 
     private void node(String name, String description, ToDoubleFunction<StatusReply> value) {
-        Gauge.builder("quorate." + name, () -> value.applyAsDouble(status))
-                .description(description)
-                .register(registry);
+        gauge(name, description, Tags.empty(), () -> value.applyAsDouble(status));
     }
 
     private void bindStore() {
@@ -172,129 +176,116 @@ final class Metrics implements AutoCloseable {
     }
 
     private void store(String name, String description, ToDoubleFunction<KvStatistics> value) {
-        Gauge.builder("quorate.kv." + name, () -> value.applyAsDouble(statistics))
-                .description(description)
-                .register(registry);
+        gauge("kv." + name, description, Tags.empty(), () -> value.applyAsDouble(statistics));
     }
 
     private void bindFrontEnd(String protocol) {
-        Gauge.builder(
-                        "quorate.frontend.connections",
-                        () ->
-                                frontEndValue(
-                                        protocol,
-                                        each ->
-                                                each.hasConnections()
-                                                        ? each.getConnections()
-                                                        : Double.NaN))
-                .description("Open connections of clients.")
-                .tag("protocol", protocol)
-                .register(registry);
-        FunctionCounter.builder(
-                        "quorate.frontend.calls",
-                        this,
-                        metrics -> metrics.frontEndValue(protocol, FrontEndStatus::getCalls))
-                .description("Calls or commands received, refused ones too.")
-                .tag("protocol", protocol)
-                .register(registry);
-    }
-
-    private double frontEndValue(String protocol, ToDoubleFunction<FrontEndStatus> value) {
-        return status.getFrontEndsList().stream()
-                .filter(each -> each.getProtocol().equals(protocol))
-                .mapToDouble(value)
-                .sum();
+        Tags tags = Tags.of("protocol", protocol);
+        Series<FrontEndStatus> frontEnd =
+                new Series<>(
+                        "frontend.",
+                        tags,
+                        StatusReply::getFrontEndsList,
+                        each -> each.getProtocol().equals(protocol));
+        frontEnd.gauge(
+                "connections",
+                "Open connections of clients.",
+                each -> each.hasConnections() ? each.getConnections() : Double.NaN);
+        frontEnd.counter(
+                "calls", "Calls or commands received, refused ones too.", FrontEndStatus::getCalls);
     }
 
     private void bindCounter(String name) {
-        FunctionCounter.builder(
-                        "quorate.engine." + name.replace('_', '.'),
-                        this,
-                        metrics -> metrics.status.getCountersOrDefault(name, 0))
-                .description("What the engine has done: " + name.replace('_', ' ') + ".")
-                .register(registry);
+        counter(
+                "engine." + name.replace('_', '.'),
+                "What the engine has done: " + name.replace('_', ' ') + ".",
+                Tags.empty(),
+                () -> status.getCountersOrDefault(name, 0));
     }
 
-    private void bindPeer(int peer) {
-        peer(
+    private void bindPeer(int node) {
+        Tags tags = Tags.of("peer", String.valueOf(node));
+        Series<MemberStatus> peer =
+                new Series<>(
+                        "peer.", tags, StatusReply::getMembersList, each -> each.getNode() == node);
+        peer.gauge(
                 "lag.positions",
-                "Decided positions that the peer is not known to have; only the" + " leader knows.",
-                peer,
+                "Decided positions that the peer is not known to have; only the leader knows.",
                 member ->
                         member.hasMatched()
                                 ? Math.max(0, status.getDecided() - member.getMatched())
                                 : Double.NaN);
-        peer(
+        peer.gauge(
                 "since.contact.seconds",
                 "The time since the last contact with the peer.",
-                peer,
                 member ->
                         member.hasSinceContactMillis()
                                 ? member.getSinceContactMillis() / 1e3
                                 : Double.NaN);
     }
 
-    private void peer(
-            String name, String description, int peer, ToDoubleFunction<MemberStatus> value) {
-        Gauge.builder(
-                        "quorate.peer." + name,
-                        () ->
-                                status.getMembersList().stream()
-                                        .filter(member -> member.getNode() == peer)
-                                        .findFirst()
-                                        .map(value::applyAsDouble)
-                                        .orElse(Double.NaN))
-                .description(description)
-                .tag("peer", String.valueOf(peer))
-                .register(registry);
-    }
-
-    private void bindLink(int peer) {
-        link("connected", "1 if the link stands.", peer, link -> link.getConnected() ? 1.0 : 0.0);
-        link(
+    private void bindLink(int node) {
+        Tags tags = Tags.of("peer", String.valueOf(node));
+        Series<LinkStatus> link =
+                new Series<>(
+                        "link.", tags, StatusReply::getLinksList, each -> each.getNode() == node);
+        link.gauge("connected", "1 if the link is up.", each -> each.getConnected() ? 1 : 0);
+        link.gauge(
                 "round.trip.seconds",
                 "The round-trip time, smoothed.",
-                peer,
-                link -> link.getRoundTripNanos() / 1e9);
-        link("queued.envelopes", "Waiting to be sent.", peer, link -> (double) link.getQueued());
-        linkCounter("sent.envelopes", "Sent.", peer, LinkStatus::getSent);
-        linkCounter("sent.bytes", "Payload sent.", peer, LinkStatus::getSentBytes);
-        linkCounter("batches", "Writes to the network.", peer, LinkStatus::getBatches);
-        linkCounter("wire.bytes", "Batches as sent.", peer, LinkStatus::getWireBytes);
-        linkCounter("received.envelopes", "Received.", peer, LinkStatus::getReceived);
-        linkCounter("received.bytes", "Payload received.", peer, LinkStatus::getReceivedBytes);
-        linkCounter(
-                "dropped.envelopes", "Envelopes that were dropped.", peer, LinkStatus::getDropped);
-        linkCounter("connects", "Connections made.", peer, LinkStatus::getConnects);
+                each -> each.getRoundTripNanos() / 1e9);
+        link.gauge("queued.envelopes", "Envelopes waiting to be sent.", LinkStatus::getQueued);
+        link.counter("sent.envelopes", "Envelopes sent.", LinkStatus::getSent);
+        link.counter("sent.bytes", "Payload bytes sent.", LinkStatus::getSentBytes);
+        link.counter("batches", "Writes to the network.", LinkStatus::getBatches);
+        link.counter("wire.bytes", "Bytes sent, after compression.", LinkStatus::getWireBytes);
+        link.counter("received.envelopes", "Envelopes received.", LinkStatus::getReceived);
+        link.counter("received.bytes", "Payload bytes received.", LinkStatus::getReceivedBytes);
+        link.counter("dropped.envelopes", "Envelopes dropped.", LinkStatus::getDropped);
+        link.counter("connects", "Connections established.", LinkStatus::getConnects);
     }
 
-    private void link(
-            String name, String description, int peer, Function<LinkStatus, Double> value) {
-        Gauge.builder("quorate.link." + name, () -> linkValue(peer, value, Double.NaN))
+    private Gauge gauge(String name, String description, Tags tags, DoubleSupplier value) {
+        return Gauge.builder("quorate." + name, value::getAsDouble)
                 .description(description)
-                .tag("peer", String.valueOf(peer))
+                .tags(tags)
                 .register(registry);
     }
 
-    private void linkCounter(
-            String name, String description, int peer, Function<LinkStatus, Long> value) {
-        FunctionCounter.builder(
-                        "quorate.link." + name,
-                        this,
-                        metrics ->
-                                metrics.linkValue(peer, link -> value.apply(link).doubleValue(), 0))
+    private void counter(String name, String description, Tags tags, DoubleSupplier value) {
+        // The registry refers weakly to the object that it samples, so that cannot be the lambda.
+        FunctionCounter.builder("quorate." + name, this, metrics -> value.getAsDouble())
                 .description(description)
-                .tag("peer", String.valueOf(peer))
+                .tags(tags)
                 .register(registry);
     }
 
-    private double linkValue(int peer, Function<LinkStatus, Double> value, double ifGone) {
-        for (LinkStatus link : status.getLinksList()) {
-            if (link.getNode() == peer) {
-                return value.apply(link);
-            }
+    /**
+     * The metrics of one element of a list in the status, such as one link. Once the element is
+     * gone, its gauges are NaN and its counters 0.
+     */
+    private final class Series<T> {
+        private final String prefix;
+        private final Tags tags;
+        private final Supplier<Optional<T>> element;
+
+        Series(String prefix, Tags tags, Function<StatusReply, List<T>> list, Predicate<T> which) {
+            this.prefix = prefix;
+            this.tags = tags;
+            this.element = () -> list.apply(status).stream().filter(which).findFirst();
         }
-        return ifGone;
+
+        void gauge(String name, String description, ToDoubleFunction<T> value) {
+            Metrics.this.gauge(prefix + name, description, tags, () -> read(value, Double.NaN));
+        }
+
+        void counter(String name, String description, ToDoubleFunction<T> value) {
+            Metrics.this.counter(prefix + name, description, tags, () -> read(value, 0));
+        }
+
+        private double read(ToDoubleFunction<T> value, double ifGone) {
+            return element.get().map(value::applyAsDouble).orElse(ifGone);
+        }
     }
 
     @Override

@@ -21,7 +21,7 @@ public final class NodeHistory implements NodeService {
     private final Footprint footprint;
     private final Scheduler scheduler;
     private final RecentEvents events = new RecentEvents();
-    private final RecentPast past = new RecentPast(new RecentSeconds(), events);
+    private final RecentSeconds seconds = new RecentSeconds();
     private final LinkLog links = new LinkLog(events::add);
     private long sampledNanos;
 
@@ -51,23 +51,41 @@ public final class NodeHistory implements NodeService {
         StatusReply status = report.progress();
         footprint.count(status.getApplied());
         links.look(status);
-        past.seconds()
-                .add(
-                        RecentSeconds.second(
-                                now - sampledNanos,
-                                calls.writes().interval(),
-                                calls.reads().interval(),
-                                status));
+        seconds.add(
+                RecentSeconds.second(
+                        now - sampledNanos,
+                        calls.writes().interval(),
+                        calls.reads().interval(),
+                        status));
         sampledNanos = now;
     }
 
-    RecentPast past() {
-        return past;
+    RecentSeconds seconds() {
+        return seconds;
     }
 
-    /** The events and samples after a time, in milliseconds since 1970. */
+    RecentEvents events() {
+        return events;
+    }
+
+    /**
+     * The events and samples after a time, in milliseconds since 1970. The current millisecond is
+     * left for the next request, since more entries may arrive in it.
+     */
     public Past after(long millis) {
-        return past.after(millis);
+        long until = System.currentTimeMillis() - 1;
+        return Past.newBuilder()
+                .setNowMillis(until)
+                .addAllSeconds(
+                        seconds.after(millis).stream()
+                                .filter(second -> second.getAtMillis() <= until)
+                                .toList())
+                .addAllEvents(
+                        events.all(
+                                event ->
+                                        event.getAtMillis() > millis
+                                                && event.getAtMillis() <= until))
+                .build();
     }
 
     /** Records that damaged files were repaired. */

@@ -51,7 +51,7 @@ final class Pages implements HttpFrontEnd.Responder {
     private final NodeView view;
     private final Metrics metrics;
     private final ClusterPages cluster;
-    private final RecentPast past;
+    private final NodeHistory history;
     private final Gate gate;
     private final Map<String, Page> byPath = new TreeMap<>();
 
@@ -69,7 +69,7 @@ final class Pages implements HttpFrontEnd.Responder {
         this.view = view;
         this.metrics = metrics;
         this.cluster = new ClusterPages(view, cluster);
-        this.past = history.past();
+        this.history = history;
         page("/", KvRole.READ, request -> file("index.html", "text/html"));
         page("/page.css", KvRole.READ, request -> file("page.css", "text/css"));
         for (String script : SCRIPTS) {
@@ -78,11 +78,11 @@ final class Pages implements HttpFrontEnd.Responder {
         forEverybody("/health/live", request -> live());
         forEverybody("/health/ready", request -> ready());
         page("/metrics", KvRole.READ, request -> metrics());
-        page("/status", KvRole.READ, request -> Reply.json(ownStatus().toString()));
+        page("/status", KvRole.READ, request -> Reply.json(StatusJson.of("", view.status())));
         page("/cluster", KvRole.READ, this::cluster);
         page("/cluster/past", KvRole.READ, this::clusterPast);
-        page("/history", KvRole.READ, request -> history(request));
-        page("/events", KvRole.READ, request -> events(request));
+        page("/history", KvRole.READ, this::history);
+        page("/events", KvRole.READ, this::events);
         page("/config", KvRole.ADMIN, request -> config());
         byPath.put(
                 "/log-level",
@@ -169,46 +169,42 @@ final class Pages implements HttpFrontEnd.Responder {
                 200, "text/plain; version=0.0.4; charset=utf-8", Bytes.utf8(metrics.scrape()));
     }
 
-    private Json ownStatus() {
-        return StatusJson.of("", view.status());
-    }
-
     /** A viewer who may read the config may also know its path. */
     private Reply cluster(Request request) {
         boolean isOperator = gate.refusal(request.caller(), KvRole.ADMIN, request.path()).isEmpty();
-        return Reply.json(cluster.now(isOperator).toString());
+        return Reply.json(cluster.now(isOperator));
     }
 
     private Reply clusterPast(Request request) {
         return number(request, "after")
-                .map(after -> Reply.json(cluster.past(after).toString()))
+                .map(after -> Reply.json(cluster.past(after)))
                 .orElseGet(() -> Reply.text(400, "after must be a number that this page has told"));
     }
 
     private Reply history(Request request) {
         return number(request, "since")
-                .map(since -> PastJson.addSeconds(new Json(), past.seconds().after(since)))
-                .map(json -> Reply.json(json.toString()))
+                .map(since -> PastJson.addSeconds(new Json(), history.seconds().after(since)))
+                .map(Reply::json)
                 .orElseGet(() -> Reply.text(400, "since must be milliseconds since 1970"));
     }
 
     private Reply events(Request request) {
         return number(request, "after")
-                .map(after -> past.events().all(event -> event.getNumber() > after))
+                .map(after -> history.events().all(event -> event.getNumber() > after))
                 .map(
                         events ->
                                 new Json()
                                         .put(
                                                 "events",
                                                 events.stream().map(PastJson::event).toList()))
-                .map(json -> Reply.json(json.toString()))
+                .map(Reply::json)
                 .orElseGet(() -> Reply.text(400, "after must be the number of an event"));
     }
 
     private Reply config() {
         Json json = new Json();
         view.config().forEach((key, value) -> json.put(key, isSecret(key, value) ? "***" : value));
-        return Reply.json(json.toString());
+        return Reply.json(json);
     }
 
     private static boolean isSecret(String key, String value) {

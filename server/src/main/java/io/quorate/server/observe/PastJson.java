@@ -4,7 +4,6 @@ import io.quorate.kv.v1.PastEvent;
 import io.quorate.kv.v1.PastLag;
 import io.quorate.kv.v1.PastSecond;
 import io.quorate.server.json.Json;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
@@ -31,9 +30,7 @@ final class PastJson {
     }
 
     private static <T> List<T> column(List<PastSecond> seconds, Function<PastSecond, T> value) {
-        List<T> column = new ArrayList<>(seconds.size());
-        seconds.forEach(second -> column.add(value.apply(second)));
-        return column;
+        return seconds.stream().map(value).toList();
     }
 
     /** On a leader, the positions that each other node lacks, by its number. */

@@ -1,12 +1,13 @@
 package io.quorate.server.observe;
 
+import com.google.common.collect.EvictingQueue;
 import io.quorate.api.EngineEvent;
 import io.quorate.api.EngineListener;
 import io.quorate.api.NodeId;
 import io.quorate.kv.v1.PastEvent;
-import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Locale;
+import java.util.Queue;
 import java.util.function.Predicate;
 
 /**
@@ -17,7 +18,7 @@ final class RecentEvents implements EngineListener {
 
     static final int EVENTS_MAX = 200;
 
-    private final ArrayDeque<PastEvent> events = new ArrayDeque<>();
+    private final Queue<PastEvent> events = EvictingQueue.create(EVENTS_MAX);
     private long last;
 
     @Override
@@ -35,10 +36,7 @@ final class RecentEvents implements EngineListener {
 
     /** Adds an event that happens now. */
     synchronized void add(PastEvent.Builder event) {
-        if (events.size() == EVENTS_MAX) {
-            events.removeFirst();
-        }
-        events.addLast(event.setNumber(++last).setAtMillis(System.currentTimeMillis()).build());
+        events.add(event.setNumber(++last).setAtMillis(System.currentTimeMillis()).build());
     }
 
     /** The events that match, oldest first. */

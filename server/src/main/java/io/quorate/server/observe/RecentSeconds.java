@@ -1,26 +1,25 @@
 package io.quorate.server.observe;
 
+import com.google.common.collect.EvictingQueue;
 import io.quorate.kv.v1.MemberStatus;
 import io.quorate.kv.v1.PastLag;
 import io.quorate.kv.v1.PastSecond;
 import io.quorate.kv.v1.StatusReply;
-import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Queue;
 
 /** The last minutes of a node, second by second, for plots. Any thread may call it. */
 final class RecentSeconds {
 
     static final int SECONDS_MAX = 600;
 
-    private final ArrayDeque<PastSecond> seconds = new ArrayDeque<>();
+    private final Queue<PastSecond> seconds = EvictingQueue.create(SECONDS_MAX);
 
     /** Adds a second that ends now. */
     synchronized void add(PastSecond.Builder second) {
-        if (seconds.size() == SECONDS_MAX) {
-            seconds.removeFirst();
-        }
+
         // The time is set here, so that each caller gets this second now or at its next call.
-        seconds.addLast(second.setAtMillis(System.currentTimeMillis()).build());
+        seconds.add(second.setAtMillis(System.currentTimeMillis()).build());
     }
 
     /** The seconds that ended after {@code millis}, oldest first. */

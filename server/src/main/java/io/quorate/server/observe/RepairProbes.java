@@ -25,11 +25,7 @@ public final class RepairProbes {
             return;
         }
         try {
-            http =
-                    new HttpFrontEnd(
-                            config.httpAddress(),
-                            config.clients().tls().filter(tls -> config.httpTls()),
-                            RepairProbes::answer);
+            http = new HttpFrontEnd(config, RepairProbes::answer);
         } catch (IllegalStateException e) {
             LOG.warn("node {} answers no probes: {}", config.self(), e.getMessage());
         }

@@ -1,16 +1,17 @@
 package io.quorate.server.observe;
 
+import com.google.common.collect.EvictingQueue;
 import io.quorate.kv.v1.Past;
 import io.quorate.kv.v1.PastEvent;
 import io.quorate.kv.v1.PastSecond;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.kv.v1.StatusRequest;
-import java.util.ArrayDeque;
+import io.quorate.server.kv.Failures;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -37,8 +38,8 @@ final class WatchedNode {
     private final Function<StatusRequest, CompletableFuture<StatusReply>> ask;
     private final LongSupplier numbers;
     private final LongSupplier nanoTime;
-    private final ArrayDeque<Told<PastSecond>> seconds = new ArrayDeque<>();
-    private final ArrayDeque<Told<PastEvent>> events = new ArrayDeque<>();
+    private final Queue<Told<PastSecond>> seconds = EvictingQueue.create(RecentSeconds.SECONDS_MAX);
+    private final Queue<Told<PastEvent>> events = EvictingQueue.create(RecentEvents.EVENTS_MAX);
     private CompletableFuture<Void> answer = CompletableFuture.completedFuture(null);
     private long askedNanos;
     private long askedUntilMillis;
@@ -95,25 +96,16 @@ final class WatchedNode {
         long ahead = past.getNowMillis() - System.currentTimeMillis();
         long shift = Math.abs(ahead) < CLOCKS_DIFFER_MILLIS ? 0 : ahead;
         for (PastSecond second : past.getSecondsList()) {
-            add(
-                    seconds,
-                    second.toBuilder().setAtMillis(second.getAtMillis() - shift).build(),
-                    RecentSeconds.SECONDS_MAX);
+            add(seconds, second.toBuilder().setAtMillis(second.getAtMillis() - shift).build());
         }
         for (PastEvent event : past.getEventsList()) {
-            add(
-                    events,
-                    event.toBuilder().setAtMillis(event.getAtMillis() - shift).build(),
-                    RecentEvents.EVENTS_MAX);
+            add(events, event.toBuilder().setAtMillis(event.getAtMillis() - shift).build());
         }
         askedUntilMillis = past.getNowMillis();
     }
 
-    private <T> void add(ArrayDeque<Told<T>> told, T what, int max) {
-        if (told.size() == max) {
-            told.removeFirst();
-        }
-        told.addLast(new Told<>(numbers.getAsLong(), what));
+    private <T> void add(Queue<Told<T>> told, T what) {
+        told.add(new Told<>(numbers.getAsLong(), what));
     }
 
     /** Its last answer; empty if it did not answer the last question. */
@@ -128,11 +120,8 @@ final class WatchedNode {
 
     /** Why it did not answer the last question; empty if it did. */
     synchronized Optional<String> problem() {
-        Throwable why = failure;
-        while (why instanceof CompletionException && why.getCause() != null) {
-            why = why.getCause();
-        }
-        return Optional.ofNullable(why)
+        return Optional.ofNullable(failure)
+                .map(Failures::unwrap)
                 .map(known -> Objects.requireNonNullElse(known.getMessage(), known.toString()));
     }
 
@@ -146,7 +135,7 @@ final class WatchedNode {
         return after(events, number);
     }
 
-    private static <T> List<T> after(ArrayDeque<Told<T>> told, long number) {
+    private static <T> List<T> after(Queue<Told<T>> told, long number) {
         return told.stream().filter(one -> one.number() > number).map(Told::what).toList();
     }
 }

@@ -8,7 +8,6 @@ import io.quorate.kv.KvContents;
 import io.quorate.kv.KvSnapshotFormat;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.util.Collections;
 import java.util.List;
 
@@ -20,11 +19,6 @@ public final class TrialState implements StateMachine {
 
     private long position;
 
-    /**
-     * A state without contents.
-     *
-     * @param position the position that it reports
-     */
     public TrialState(long position) {
         this.position = position;
     }
@@ -57,23 +51,7 @@ public final class TrialState implements StateMachine {
 
     @Override
     public StateSnapshot prepareSnapshot() {
-        long at = position;
-        return new StateSnapshot() {
-            @Override
-            public long position() {
-                return at;
-            }
-
-            @Override
-            public void writeTo(OutputStream out) throws IOException {
-                throw new IOException("this state has no contents");
-            }
-
-            @Override
-            public void close() {
-                // Nothing is held.
-            }
-        };
+        return new UnavailableSnapshot(position, "this state has no contents");
     }
 
     @Override

@@ -102,7 +102,7 @@ class ConfigPathsTest {
         Files.writeString(workingDirectory.resolve("users"), "");
         ConfigPaths paths = paths(folder.resolve("quorate.toml"), ConfigReader.RELATIVE_PATHS);
         assertThat(paths.data("data")).isEqualTo(folder + "/data");
-        assertThat(paths.earlierData("data")).isEmpty();
+        assertThat(paths.legacyFolders("data")).isEmpty();
         assertThat(paths.file("server.users", "users")).isEqualTo(folder + "/users");
     }
 
@@ -116,11 +116,9 @@ class ConfigPathsTest {
         ConfigPaths paths = paths(file, "");
         assertThat(paths.data("data")).isEqualTo(here.toString());
         assertThat(warnings).singleElement().asString().contains(old.toString(), here.toString());
-        Config config = config(here, paths.earlierData("data"));
-        assertThat(NodeConfigs.dataDirectory(config, NodeId.of(1)))
-                .isEqualTo(old.resolve("node-1"));
-        assertThat(NodeConfigs.dataDirectory(config, NodeId.of(4)))
-                .isEqualTo(here.resolve("node-4"));
+        Config config = config(here, paths.legacyFolders("data"));
+        assertThat(LegacyPaths.nodeFolder(config, NodeId.of(1))).isEqualTo(old.resolve("node-1"));
+        assertThat(LegacyPaths.nodeFolder(config, NodeId.of(4))).isEqualTo(here.resolve("node-4"));
         assertThat(NodeFiles.mistakes(config, NodeId.of(1))).isEmpty();
 
         // One start from the folder of the config.

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.kv.v1.PastSecond;
 import org.junit.jupiter.api.Test;
 
-class RecentPastTest {
+class RecentSecondsTest {
 
     @Test
     void secondIsOfTheTimeAtWhichItCanBeSeen() {
