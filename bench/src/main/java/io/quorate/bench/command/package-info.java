@@ -1,4 +1,4 @@
-/** {@code quorate bench}: a class for each of its commands. */
+/** What the commands of all benchmarks share: options, their checks, and the steps of a run. */
 @NullMarked
 package io.quorate.bench.command;
 

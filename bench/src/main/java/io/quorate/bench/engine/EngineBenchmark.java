@@ -1,47 +1,94 @@
 package io.quorate.bench.engine;
 
-import io.quorate.api.Providers;
+import com.google.common.io.Closer;
+import io.quorate.api.Bytes;
+import io.quorate.api.Member;
+import io.quorate.bench.cluster.Cluster;
+import io.quorate.bench.cluster.TemporaryFolder;
+import io.quorate.bench.load.Outcome;
+import io.quorate.bench.throughput.ClusterBenchmark;
+import io.quorate.bench.throughput.ClusterReport;
+import io.quorate.bench.throughput.Combination;
+import io.quorate.bench.throughput.Workload;
+import io.quorate.bench.throughput.WorkloadTarget;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * Measures combinations of engine, transport and storage, in this process or in several, with a
- * state machine that returns each command as its result.
+ * Starts clusters of {@link Replica}s for the {@link ClusterBenchmark}, and proposes at their
+ * leaders.
  */
 public final class EngineBenchmark {
 
-    private final EngineOptions options;
-    private final ClusterBenchmark benchmark;
+    private static final Duration IN_PROCESS_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration CHILD_JVM_TIMEOUT = Duration.ofSeconds(60);
 
-    /**
-     * Makes a benchmark.
-     *
-     * @param progress receives messages about the progress, a line at a time
-     * @throws io.quorate.api.ConsensusException with {@link io.quorate.api.ConsensusError.Invalid}
-     *     if an engine, transport or storage is not known
-     * @throws IllegalArgumentException if processes cannot reach each other by a transport
-     */
-    public EngineBenchmark(EngineOptions options, Consumer<String> progress) {
-        this.options = options;
-        options.engines().forEach(Providers.engines()::named);
-        options.transports().forEach(this::checkTransport);
-        options.storages().forEach(Providers.storages()::named);
-        this.benchmark = new ClusterBenchmark(options, new EngineClusters(options), progress);
+    private EngineBenchmark() {}
+
+    /** Runs the benchmark with options that have been checked. */
+    public static ClusterReport run(EngineOptions options, Consumer<String> progress)
+            throws IOException, InterruptedException {
+        return new ClusterBenchmark(
+                        options, (parts, closer) -> start(options, parts, closer), progress)
+                .run();
     }
 
-    private void checkTransport(String name) {
-        boolean networked = Providers.transports().named(name).crossesProcesses();
-        if (options.processes() && !networked) {
-            throw new IllegalArgumentException(
-                    "--transports "
-                            + name
-                            + " does not cross processes, so it cannot be measured with"
-                            + " --processes");
+    private static ClusterBenchmark.Subject start(
+            EngineOptions options, Combination parts, Closer closer)
+            throws IOException, InterruptedException {
+        Path folder = TemporaryFolder.create(options.directory(), closer);
+        ReplicaConfig config = ReplicaConfig.of(parts, folder, options.nodes);
+        List<Replica> replicas = new ArrayList<>();
+        for (Member member : config.members()) {
+            replicas.add(
+                    options.isInProcess()
+                            ? LocalReplica.start(config, member.id(), closer)
+                            : new RemoteReplica(config, member.id(), closer));
         }
+        Duration timeout = options.isInProcess() ? IN_PROCESS_TIMEOUT : CHILD_JVM_TIMEOUT;
+        Cluster<Replica> cluster = new Cluster<>(parts.toString(), replicas, timeout);
+        cluster.start();
+        return new ClusterBenchmark.Subject(
+                cluster, workload -> new LeaderTarget(cluster, workload));
     }
 
-    /** Runs it, as {@link ClusterBenchmark#run} does. */
-    public EngineReport run() throws IOException, InterruptedException {
-        return benchmark.run();
+    /** Sends every operation to the leader, which it looks up again after a failure. */
+    private static final class LeaderTarget extends WorkloadTarget {
+
+        private final Cluster<Replica> cluster;
+        private final Bytes command;
+        private volatile Replica leader;
+
+        LeaderTarget(Cluster<Replica> cluster, Workload workload) {
+            super(cluster, workload);
+            this.cluster = cluster;
+            this.command = Bytes.wrap(new byte[workload.size()]);
+            this.leader = cluster.nodes().get(0);
+        }
+
+        @Override
+        public void awaitReady() throws InterruptedException {
+            leader = cluster.awaitLeader();
+        }
+
+        @Override
+        protected CompletableFuture<Outcome> read() {
+            return leader.read();
+        }
+
+        @Override
+        protected CompletableFuture<Outcome> write() {
+            return leader.propose(command);
+        }
+
+        @Override
+        public void flush() {
+            leader.flush();
+        }
     }
 }

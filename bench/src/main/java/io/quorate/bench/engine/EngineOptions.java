@@ -1,76 +1,120 @@
 package io.quorate.bench.engine;
 
-import static io.quorate.bench.engine.OptionRules.once;
-import static io.quorate.bench.engine.OptionRules.require;
-
+import io.quorate.api.Providers;
+import io.quorate.bench.cluster.TemporaryFolder;
+import io.quorate.bench.command.Checks;
+import io.quorate.bench.command.Durations;
+import io.quorate.bench.throughput.ClusterOptions;
+import io.quorate.bench.throughput.Combination;
+import io.quorate.bench.throughput.Workload;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
 
-/**
- * The options of the engine benchmark.
- *
- * @param engines their names; one that is named twice is compared with itself
- * @param transports their names, each once
- * @param storages their names, each once
- * @param nodes voters of each cluster
- * @param processes whether each replica is a process of its own
- * @param sizes bytes of a command; each is measured
- * @param outstanding proposals in flight, for closed loops; each is measured
- * @param rates proposals a second, for open loops; each is measured
- * @param reads the percentage of operations that are reads; each is measured
- * @param stretch how long each case is measured in each round
- * @param warmUpMax how long a combination may take until its rate is flat
- * @param rounds how often each case is measured
- * @param confidence how often intervals must hold the true ratio
- * @param directory where storages write, each run in a folder of its own
- */
-public record EngineOptions(
-        List<String> engines,
-        List<String> transports,
-        List<String> storages,
-        int nodes,
-        boolean processes,
-        List<Integer> sizes,
-        List<Integer> outstanding,
-        List<Integer> rates,
-        List<Integer> reads,
-        Duration stretch,
-        Duration warmUpMax,
-        int rounds,
-        double confidence,
-        Path directory)
-        implements ClusterOptions {
+/** The options of {@code quorate bench}. */
+public final class EngineOptions extends ClusterOptions {
 
-    /**
-     * Checks everything but names.
-     *
-     * @throws IllegalArgumentException that names the first option that makes no sense
-     */
-    public EngineOptions {
-        engines = List.copyOf(engines);
-        transports = once("--transports", transports);
-        storages = once("--storage", storages);
-        sizes = once("--sizes", sizes);
-        outstanding = List.copyOf(outstanding);
-        rates = List.copyOf(rates);
-        reads = once("--reads", reads);
-        require(!engines.isEmpty(), "--engines names none");
-        require(
-                nodes >= 1 && nodes <= OptionRules.NODES_MAX,
-                "--nodes " + nodes + " is not between 1 and " + OptionRules.NODES_MAX);
-        require(!outstanding.isEmpty(), "--outstanding has no number");
-        require(!reads.isEmpty(), "--reads has no number");
-        for (int percent : reads) {
-            require(
-                    percent >= 0 && percent <= 100,
-                    "--reads " + percent + " is not between 0 and 100");
+    @Option(
+            names = "--engines",
+            split = ",",
+            paramLabel = "NAME",
+            description =
+                    "The engines; one that is named twice is compared with itself (default:"
+                            + " ${DEFAULT-VALUE}).")
+    private List<String> engines = List.of("raft", "paxos", "mock");
+
+    @Option(
+            names = "--transports",
+            split = ",",
+            paramLabel = "NAME",
+            description = "The transports (default: inmemory; with --processes grpc).")
+    private List<String> transports = List.of();
+
+    @Option(
+            names = "--storage",
+            split = ",",
+            paramLabel = "NAME",
+            description = "The storages of the engines' logs (default: ${DEFAULT-VALUE}).")
+    private List<String> storages = List.of("memory");
+
+    @Option(
+            names = "--nodes",
+            paramLabel = "N",
+            description = "Replicas of each cluster (default: ${DEFAULT-VALUE}).")
+    int nodes = 3;
+
+    @Option(
+            names = "--processes",
+            description =
+                    "Runs each replica in a process of its own, and reaches it over TCP;"
+                            + " otherwise all run in this process.")
+    private boolean processes;
+
+    @Option(
+            names = "--outstanding",
+            split = ",",
+            paramLabel = "N",
+            description = "Closed loops: operations always in flight (default: ${DEFAULT-VALUE}).")
+    private List<Integer> outstanding = List.of(1, 64, 256);
+
+    @Option(
+            names = "--reads",
+            split = ",",
+            paramLabel = "PERCENT",
+            description =
+                    "The percentage of operations that are linearizable reads (default:"
+                            + " ${DEFAULT-VALUE}).")
+    private List<Integer> reads = List.of(0);
+
+    @Option(
+            names = "--warm-up",
+            paramLabel = "S",
+            converter = Durations.Seconds.class,
+            description =
+                    "How long a cluster may take until its rate is flat"
+                            + " (default: 10, with --processes 30).")
+    private @Nullable Duration warmUpMax;
+
+    @Option(
+            names = "--rounds",
+            paramLabel = "R",
+            description =
+                    "How often each case is measured, each time with two starts of its cluster, or"
+                            + " with one if R is 1 (default: ${DEFAULT-VALUE}).")
+    private int rounds = 5;
+
+    @Option(
+            names = "--dir",
+            paramLabel = "FOLDER",
+            description =
+                    "Where storages write, in a temporary folder (default: ${DEFAULT-VALUE}).")
+    private Path directory = TemporaryFolder.SYSTEM;
+
+    /** Fills in the defaults that depend on other options, and checks all options. */
+    public void check() {
+        warmUpMax = warmUpMax();
+        if (transports.isEmpty()) {
+            transports = List.of(processes ? "grpc" : "inmemory");
         }
-        OptionRules.checkLoads(sizes, outstanding, rates);
-        OptionRules.checkRuns(stretch, warmUpMax, rounds, confidence);
-        OptionRules.checkFolder("--dir", directory);
+        Checks.notEmpty("--engines", engines);
+        Checks.nonEmptySet("--transports", transports);
+        Checks.nonEmptySet("--storage", storages);
+        Checks.notEmpty("--outstanding", outstanding);
+        Checks.notEmpty("--reads", reads);
+        Checks.allInRange("--reads", reads, 0, 100);
+        checkLoads(outstanding, nodes);
+        Checks.writableFolder("--dir", directory);
+        engines.forEach(Providers.engines()::named);
+        storages.forEach(Providers.storages()::named);
+        for (String name : transports) {
+            Checks.require(
+                    Providers.transports().named(name).crossesProcesses() || !processes,
+                    "--transports " + name + " does not cross processes, which --processes needs");
+        }
     }
 
     @Override
@@ -84,7 +128,7 @@ public record EngineOptions(
         for (int size : sizes) {
             for (int percent : reads) {
                 outstanding.forEach(
-                        many -> all.add(Workload.closed(size, many).withReads(percent)));
+                        count -> all.add(Workload.closed(size, count).withReads(percent)));
                 rates.forEach(rate -> all.add(Workload.open(size, rate).withReads(percent)));
             }
         }
@@ -94,5 +138,31 @@ public record EngineOptions(
     @Override
     public List<Workload> warmUps() {
         return List.of(Workload.closed(sizes.get(0), Collections.max(outstanding)));
+    }
+
+    @Override
+    public Duration warmUpMax() {
+        return warmUpMax != null ? warmUpMax : Duration.ofSeconds(processes ? 30 : 10);
+    }
+
+    @Override
+    public int rounds() {
+        return rounds;
+    }
+
+    @Override
+    public Path directory() {
+        return directory;
+    }
+
+    @Override
+    public boolean isInProcess() {
+        return !processes;
+    }
+
+    @Override
+    public boolean isDurable() {
+        return storages.stream()
+                .anyMatch(name -> Providers.storages().named(name).survivesProcess());
     }
 }

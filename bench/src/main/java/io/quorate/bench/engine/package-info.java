@@ -1,4 +1,7 @@
-/** Whole clusters of engines, transports and storages in one process, measured side by side. */
+/**
+ * {@code quorate bench}: clusters of bare engines, in this JVM or in child JVMs, whose state
+ * machine returns each command as its result.
+ */
 @NullMarked
 package io.quorate.bench.engine;
 

@@ -1,130 +1,161 @@
 package io.quorate.bench.failover;
 
-import io.quorate.bench.failover.FailoverReport.Findings;
-import io.quorate.bench.failover.FailoverReport.Summary;
+import com.google.common.io.Closer;
+import io.quorate.bench.cluster.Audit;
+import io.quorate.bench.cluster.AuditedLoad;
+import io.quorate.bench.cluster.AuditedNode;
+import io.quorate.bench.cluster.Cluster;
+import io.quorate.bench.cluster.ClusterNode;
+import io.quorate.bench.cluster.NodeStatus;
+import io.quorate.bench.cluster.Timeline;
+import io.quorate.bench.cluster.WriteLog;
+import io.quorate.bench.load.Outcome;
+import io.quorate.bench.load.Outcomes;
 import io.quorate.bench.report.Machine;
 import io.quorate.bench.stats.Interleaving;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
+import java.util.function.LongFunction;
 
 /**
- * Kills the leaders of clusters of processes while writes are in flight, and measures the time
- * until the next write is served.
+ * Kills the leader of a cluster while writes are in flight, and measures the time until the next
+ * write is served. An instance measures one cluster.
  *
- * <p>All clusters are up all the time; the load is on one at a time. Every round measures each
- * cluster once: writes begin, the leader is killed, another serves, the killed node comes back and
- * catches up, writes end. In the end every node is asked for all its writes.
+ * <p>All clusters run all the time, but only one at a time is under load. Every round measures each
+ * cluster once: the load starts, the leader is killed, a new leader serves, the killed node
+ * restarts and catches up, and the load stops. In the end, the data of every node is audited.
  */
-public final class FailoverBenchmark {
+final class FailoverBenchmark {
 
-    private final FailoverOptions options;
-    private final ServerCluster.Factory factory;
-    private final Consumer<String> progress;
+    private static final long LEAD_IN_MILLIS = 500;
+    private static final long LEAD_OUT_MILLIS = 300;
+    private static final int ATTEMPTS_MAX = 5;
 
-    /**
-     * Makes a benchmark.
-     *
-     * @param progress receives messages about the progress, a line at a time
-     */
-    public FailoverBenchmark(
-            FailoverOptions options, ServerCluster.Factory factory, Consumer<String> progress) {
-        this.options = options;
-        this.factory = factory;
-        this.progress = progress;
+    /** A cluster that has not been started, and the function that sends it a numbered write. */
+    record Subject(
+            Cluster<? extends AuditedNode> cluster,
+            LongFunction<CompletableFuture<Outcome>> write,
+            Optional<ElectionTimeout> electionTimeout) {}
+
+    /** Creates a cluster, and registers its clean-up with the closer. */
+    interface Factory {
+        Subject create(FailoverReport.Case parts, Closer closer) throws IOException;
+    }
+
+    private final FailoverReport.Case parts;
+    private final Subject subject;
+    private final Cluster<? extends AuditedNode> cluster;
+    private final WriteLog log = new WriteLog();
+
+    private FailoverBenchmark(FailoverReport.Case parts, Subject subject) {
+        this.parts = parts;
+        this.subject = subject;
+        this.cluster = subject.cluster();
     }
 
     /**
-     * Runs it. However it ends, no process is left behind.
+     * Runs the benchmark on all clusters. However it ends, it leaves no process behind.
      *
-     * @throws IllegalArgumentException if there is no such cluster
-     * @throws IllegalStateException if a cluster does not serve, or a node does not come back
+     * @throws IllegalStateException if a cluster does not serve, or a node does not catch up
      */
-    public FailoverReport run() throws IOException, InterruptedException {
-        Machine machine = Machine.now();
-        machine.warning().ifPresent(progress);
-        List<MeasuredCluster> clusters = new ArrayList<>();
-        try {
-            for (Combination each : options.combinations()) {
-                clusters.add(
-                        new MeasuredCluster(
-                                each, factory.make(each), options.outstanding(), progress));
-            }
-            return run(machine, clusters);
-        } finally {
-            close(clusters);
-        }
-    }
-
-    private FailoverReport run(Machine machine, List<MeasuredCluster> clusters)
+    static FailoverReport run(FailoverOptions options, Factory factory, Consumer<String> progress)
             throws IOException, InterruptedException {
-        for (MeasuredCluster cluster : clusters) {
-            progress.accept("starting " + cluster.combination());
-            cluster.start();
-        }
-        List<FailoverSample> samples = new ArrayList<>();
-        for (int round = 1; round <= options.rounds(); round++) {
-            for (MeasuredCluster cluster : Interleaving.of(clusters, round)) {
-                FailoverSample sample = cluster.measure(round);
-                samples.add(sample);
-                progress.accept(told(sample));
+        Machine machine = Machine.now(progress);
+        try (Closer closer = Closer.create()) {
+            List<FailoverBenchmark> all = new ArrayList<>();
+            for (FailoverReport.Case parts : options.cases()) {
+                all.add(new FailoverBenchmark(parts, factory.create(parts, closer)));
             }
-        }
-        List<Summary> summaries = new ArrayList<>();
-        for (MeasuredCluster cluster : clusters) {
-            progress.accept("reading all that the nodes of " + cluster.combination() + " hold");
-            Findings findings = cluster.verify();
-            summaries.add(
-                    FailoverReport.summary(
-                            cluster.combination(),
-                            cluster.servers().electionTimeout(),
-                            samples,
-                            cluster.log(),
-                            findings));
-        }
-        return new FailoverReport(machine, options, List.copyOf(samples), List.copyOf(summaries));
-    }
-
-    private String told(FailoverSample sample) {
-        return String.format(
-                Locale.ROOT,
-                "round %d of %d: %s: killed node %d; node %d leads after %.0f ms and serves after"
-                        + " %.0f ms; back and caught up within %.0f ms",
-                sample.round(),
-                options.rounds(),
-                sample.combination(),
-                sample.killed(),
-                sample.successor(),
-                sample.electedMillis(),
-                sample.firstServedMillis(),
-                sample.caughtUpMillis());
-    }
-
-    /** Closes all clusters, even if one of them fails to close. */
-    private static void close(List<MeasuredCluster> clusters) throws IOException {
-        IOException failure = null;
-        for (MeasuredCluster cluster : clusters) {
-            try {
-                cluster.close();
-            } catch (IOException | RuntimeException e) {
-                failure = and(failure, e);
+            for (FailoverBenchmark each : all) {
+                progress.accept("starting " + each.parts);
+                each.cluster.start();
             }
-        }
-        if (failure != null) {
-            throw failure;
+            List<FailoverSample> samples = new ArrayList<>();
+            for (int round = 1; round <= options.rounds; round++) {
+                for (FailoverBenchmark each : Interleaving.of(all, round)) {
+                    samples.add(each.measure(round, options, progress));
+                }
+            }
+            List<FailoverReport.Summary> summaries = new ArrayList<>();
+            for (FailoverBenchmark each : all) {
+                progress.accept("reading all data of the nodes of " + each.parts);
+                Audit audit = Audit.of(each.cluster, each.log);
+                summaries.add(
+                        FailoverReport.Summary.of(
+                                each.parts, each.subject.electionTimeout(), samples, audit));
+            }
+            return new FailoverReport(machine, options, samples, summaries);
         }
     }
 
-    private static IOException and(@Nullable IOException earlier, Exception next) {
-        if (earlier != null) {
-            earlier.addSuppressed(next);
-            return earlier;
+    private FailoverSample measure(int round, FailoverOptions options, Consumer<String> progress)
+            throws IOException, InterruptedException {
+        for (int attempt = 1; attempt <= ATTEMPTS_MAX; attempt++) {
+            Optional<FailoverSample> sample = killLeader(round, options.outstanding);
+            if (sample.isPresent()) {
+                progress.accept(
+                        "round "
+                                + round
+                                + " of "
+                                + options.rounds
+                                + ": "
+                                + sample.get().describe());
+                return sample.get();
+            }
+            progress.accept(parts + ": the leader changed before it was killed");
         }
-        return next instanceof IOException
-                ? (IOException) next
-                : new IOException("a cluster could not be ended: " + next.getMessage(), next);
+        throw new IllegalStateException(parts + ": the leader keeps changing without a kill");
+    }
+
+    /**
+     * Kills and restarts the leader under load. Empty if the killed node was no longer the leader.
+     */
+    private Optional<FailoverSample> killLeader(int round, int outstanding)
+            throws IOException, InterruptedException {
+        long begin = System.nanoTime();
+        try (AuditedLoad load = new AuditedLoad(cluster, log, subject.write(), outstanding)) {
+            load.awaitWriteBegunFrom(begin);
+            TimeUnit.MILLISECONDS.sleep(LEAD_IN_MILLIS);
+            ClusterNode leader = cluster.awaitLeader();
+            long epoch = cluster.status(leader).map(NodeStatus::epoch).orElse(Long.MAX_VALUE);
+            long killed = System.nanoTime();
+            leader.kill();
+            long exited = System.nanoTime();
+            ClusterNode successor = cluster.awaitLeader();
+            long elected = System.nanoTime();
+            long served = load.awaitWriteBegunFrom(exited);
+            TimeUnit.MILLISECONDS.sleep(LEAD_OUT_MILLIS);
+            long catchUpNanos = cluster.restart(leader);
+            load.stop();
+            if (cluster.status(successor).map(NodeStatus::epoch).orElse(0L) <= epoch) {
+                return Optional.empty();
+            }
+            long from = killed - TimeUnit.MILLISECONDS.toNanos(LEAD_IN_MILLIS);
+            long to = served + TimeUnit.MILLISECONDS.toNanos(LEAD_OUT_MILLIS);
+            Timeline.Gap outage = load.timeline().longestGap(from, to);
+            Outcomes outcomes = load.outcomes();
+            return Optional.of(
+                    new FailoverSample(
+                            parts,
+                            round,
+                            leader.id().value(),
+                            successor.id().value(),
+                            (exited - killed) / 1e6,
+                            (elected - killed) / 1e6,
+                            (served - killed) / 1e6,
+                            (outage.beginNanos() - killed) / 1e6,
+                            outage.nanos() / 1e6,
+                            catchUpNanos / 1e6,
+                            outcomes.done(),
+                            outcomes.unknown(),
+                            outcomes.failures() - outcomes.unknown(),
+                            -LEAD_IN_MILLIS,
+                            load.timeline().buckets(from, to)));
+        }
     }
 }

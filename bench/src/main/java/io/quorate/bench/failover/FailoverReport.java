@@ -1,38 +1,33 @@
 package io.quorate.bench.failover;
 
-import io.quorate.bench.failover.ServerCluster.ElectionTimeout;
+import io.quorate.bench.cluster.Audit;
 import io.quorate.bench.report.Machine;
 import io.quorate.bench.stats.Percentile;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The results of a run.
- *
- * @param machine where it ran
- * @param options the options of the run
- * @param samples each round of each cluster, in the order in which they were measured
- * @param summaries each cluster over all rounds
+ * The results of {@code bench failover}: the samples in the order taken, and a summary per cluster.
  */
-public record FailoverReport(
+record FailoverReport(
         Machine machine,
         FailoverOptions options,
         List<FailoverSample> samples,
         List<Summary> summaries) {
 
-    /**
-     * A distribution over rounds, in milliseconds, by nearest rank.
-     *
-     * @param p50 the value that half of the rounds did not exceed
-     * @param p90 the value that nine of ten rounds did not exceed
-     * @param p99 the value that 99 of a hundred rounds did not exceed
-     * @param max the largest value
-     */
-    public record Distribution(double p50, double p90, double p99, double max) {
+    /** The parts of one measured cluster. */
+    record Case(String engine, String transport) {
+        @Override
+        public String toString() {
+            return engine + "/" + transport;
+        }
+    }
+
+    /** The percentiles of a time over all rounds, in milliseconds, by nearest rank. */
+    record Distribution(double p50, double p90, double p99, double max) {
 
         static Distribution of(
                 List<FailoverSample> samples, ToDoubleFunction<FailoverSample> figure) {
@@ -44,46 +39,20 @@ public record FailoverReport(
                     Percentile.of(values, 100));
         }
 
-        /** The same in a larger unit. */
-        public Distribution dividedBy(double unit) {
+        Distribution dividedBy(double unit) {
             return new Distribution(p50 / unit, p90 / unit, p99 / unit, max / unit);
         }
     }
 
     /**
-     * The writes that the nodes of a cluster hold in the end.
+     * One cluster over all rounds. {@link FailoverSample} defines the times.
      *
-     * @param lost acknowledged writes that some node does not hold
-     * @param uncalledFor writes that some node holds although they were refused, or never made
-     * @param digestsEqual whether all nodes hold the same state
+     * @param electionTimeoutMin the lower bound of the election timeout; null if unknown
+     * @param electionTimeoutMax the upper bound; null if unknown
+     * @param slow the rounds whose first write took longer than twice the upper bound
      */
-    public record Findings(int lost, int uncalledFor, boolean digestsEqual) {
-
-        public boolean isGood() {
-            return lost == 0 && uncalledFor == 0 && digestsEqual;
-        }
-    }
-
-    /**
-     * A cluster over all rounds.
-     *
-     * @param combination the combination
-     * @param rounds the number of rounds
-     * @param electionTimeoutMin the lower bound of its election timeout; null if it has none
-     * @param electionTimeoutMax the upper bound; null if it has none
-     * @param elected from the kill until another node was seen to lead
-     * @param firstServed from the kill to the first write that a new leader acknowledged
-     * @param outage the longest time in which no write was acknowledged
-     * @param caughtUp from the start of the killed node until it has caught up with the others
-     * @param slow rounds whose first write came later than two election timeouts by the upper
-     *     bound; 0 if there is no bound
-     * @param acknowledged writes that were acknowledged
-     * @param unknown writes whose outcome stayed unknown
-     * @param refused writes that were refused
-     * @param findings what the nodes hold
-     */
-    public record Summary(
-            Combination combination,
+    record Summary(
+            Case combination,
             int rounds,
             @Nullable Duration electionTimeoutMin,
             @Nullable Duration electionTimeoutMax,
@@ -91,44 +60,41 @@ public record FailoverReport(
             Distribution firstServed,
             Distribution outage,
             Distribution caughtUp,
-            int slow,
+            long slow,
             int acknowledged,
             int unknown,
             int refused,
-            Findings findings) {}
+            Audit findings) {
 
-    /** Whether every cluster holds what was acknowledged, nothing else, and the same everywhere. */
-    public boolean isGood() {
-        return summaries.stream().allMatch(summary -> summary.findings().isGood());
+        static Summary of(
+                Case parts,
+                Optional<ElectionTimeout> timeout,
+                List<FailoverSample> samples,
+                Audit audit) {
+            List<FailoverSample> own =
+                    samples.stream().filter(sample -> sample.combination().equals(parts)).toList();
+            double limit =
+                    timeout.map(known -> 2.0 * known.max().toMillis())
+                            .orElse(Double.POSITIVE_INFINITY);
+            return new Summary(
+                    parts,
+                    own.size(),
+                    timeout.map(ElectionTimeout::min).orElse(null),
+                    timeout.map(ElectionTimeout::max).orElse(null),
+                    Distribution.of(own, FailoverSample::electedMillis),
+                    Distribution.of(own, FailoverSample::firstServedMillis),
+                    Distribution.of(own, FailoverSample::outageMillis),
+                    Distribution.of(own, FailoverSample::caughtUpMillis),
+                    own.stream().filter(sample -> sample.firstServedMillis() > limit).count(),
+                    audit.acknowledged(),
+                    audit.unknown(),
+                    audit.refused(),
+                    audit);
+        }
     }
 
-    static Summary summary(
-            Combination combination,
-            Optional<ElectionTimeout> timeout,
-            List<FailoverSample> samples,
-            WriteLog log,
-            Findings findings) {
-        List<FailoverSample> own = new ArrayList<>();
-        for (FailoverSample sample : samples) {
-            if (sample.combination().equals(combination)) {
-                own.add(sample);
-            }
-        }
-        double limit =
-                timeout.map(given -> 2.0 * given.max().toMillis()).orElse(Double.POSITIVE_INFINITY);
-        return new Summary(
-                combination,
-                own.size(),
-                timeout.map(ElectionTimeout::min).orElse(null),
-                timeout.map(ElectionTimeout::max).orElse(null),
-                Distribution.of(own, FailoverSample::electedMillis),
-                Distribution.of(own, FailoverSample::firstServedMillis),
-                Distribution.of(own, FailoverSample::outageMillis),
-                Distribution.of(own, FailoverSample::caughtUpMillis),
-                (int) own.stream().filter(sample -> sample.firstServedMillis() > limit).count(),
-                log.acknowledged(),
-                log.unknown(),
-                log.refused(),
-                findings);
+    /** Whether every cluster has passed its audit. */
+    boolean isGood() {
+        return summaries.stream().allMatch(summary -> summary.findings().isExact());
     }
 }

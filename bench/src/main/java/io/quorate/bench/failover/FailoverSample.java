@@ -1,32 +1,29 @@
 package io.quorate.bench.failover;
 
 import java.util.List;
+import java.util.Locale;
 
 /**
- * The measurements of one kill of a leader. Times are counted from right before its process is
- * killed.
+ * The measurements of one kill of a leader. Times count from just before the kill.
  *
- * @param combination the cluster
- * @param round from 1 up
- * @param killed the leader that was killed
- * @param successor the next leader
- * @param goneMillis when the process was gone
- * @param electedMillis when another node was seen to lead; it is asked every 20 ms
- * @param firstServedMillis when the first write was acknowledged that was begun after the process
- *     was gone
- * @param outageFromMillis when the longest time began in which no write was acknowledged; negative,
- *     or a little more than 0 for an answer that was on its way
- * @param outageMillis how long that was
- * @param caughtUpMillis how long after its start the killed node had applied all that was decided
- *     when it answered first
- * @param acknowledged writes of the round
- * @param unknown writes of the round whose outcome stayed unknown
- * @param refused writes of the round that were refused
- * @param servedFromMillis where {@code served} begins; negative
- * @param served how many writes were acknowledged in each 10 ms
+ * @param killed the ID of the killed leader
+ * @param successor the ID of the next leader
+ * @param goneMillis when the killed process had exited
+ * @param electedMillis when another node was seen to lead; the nodes are polled every 20 ms
+ * @param firstServedMillis the first acknowledgement of a write that began after the process exited
+ * @param outageFromMillis when the longest time without an acknowledgement began; negative, or
+ *     slightly positive if a response was already in flight
+ * @param outageMillis the length of that time
+ * @param caughtUpMillis the time from the restart until the node had applied everything that was
+ *     decided when it first responded
+ * @param acknowledged the acknowledged writes of the round
+ * @param unknown the writes of the round with an unknown outcome
+ * @param refused the refused writes of the round
+ * @param servedFromMillis the time of the first bucket of {@code served}; negative
+ * @param served the number of acknowledged writes in each bucket of 10 ms
  */
-public record FailoverSample(
-        Combination combination,
+record FailoverSample(
+        FailoverReport.Case combination,
         int round,
         int killed,
         int successor,
@@ -36,12 +33,23 @@ public record FailoverSample(
         double outageFromMillis,
         double outageMillis,
         double caughtUpMillis,
-        int acknowledged,
-        int unknown,
-        int refused,
-        int servedFromMillis,
+        long acknowledged,
+        long unknown,
+        long refused,
+        long servedFromMillis,
         List<Integer> served) {
-    public FailoverSample {
-        served = List.copyOf(served);
+
+    /** The sample as one line of progress output. */
+    String describe() {
+        return String.format(
+                Locale.ROOT,
+                "%s: killed node %d; node %d leads after %.0f ms and serves after %.0f ms;"
+                        + " back and caught up within %.0f ms",
+                combination,
+                killed,
+                successor,
+                electedMillis,
+                firstServedMillis,
+                caughtUpMillis);
     }
 }

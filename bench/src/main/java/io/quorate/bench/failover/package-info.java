@@ -1,4 +1,7 @@
-/** Kills leaders under load, and measures how long nothing is served. */
+/**
+ * {@code quorate bench failover}: kills leaders under load, and measures how long no write is
+ * served.
+ */
 @NullMarked
 package io.quorate.bench.failover;
 

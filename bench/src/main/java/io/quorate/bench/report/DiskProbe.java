@@ -10,7 +10,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Measures how long a disk takes at least to make data durable. */
+/** Measures the latency of a sync, which is a lower bound for any durable write. */
 public final class DiskProbe {
 
     private static final int BLOCK = 4 << 10;
@@ -19,10 +19,9 @@ public final class DiskProbe {
     private DiskProbe() {}
 
     /**
-     * Writes 4 KiB and syncs them, many times, one after the other into a file whose space is
-     * allocated.
+     * Repeatedly writes and syncs 4 KiB, sequentially, in a preallocated file.
      *
-     * @param directory the folder to write to; nothing stays there
+     * @param directory the folder for the file, which is deleted afterwards
      * @return the median, in microseconds
      */
     public static double syncMicros(Path directory) throws IOException {

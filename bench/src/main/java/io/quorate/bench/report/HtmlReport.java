@@ -8,14 +8,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Results as one page that needs no network: tables, plots, and every sample in it as JSON. */
+/** Writes a report as a self-contained HTML page with tables, plots, and all samples as JSON. */
 public final class HtmlReport {
 
     private static final String DATA = "@DATA@";
     private static final String STYLE = "@STYLE@";
     private static final String SCRIPT = "@SCRIPT@";
 
-    /** In this order: each may use what is before it. */
+    /** Each script may use the scripts before it. */
     private static final List<String> SCRIPTS =
             List.of(
                     "parts.js",
@@ -29,24 +29,17 @@ public final class HtmlReport {
 
     private HtmlReport() {}
 
+    /** The data of the page's scripts. Ratios up to {@code negligible} count as no difference. */
+    private record Content(String kind, Object result, double negligible) {}
+
     /**
-     * The content of a page.
+     * Writes the page, replacing the file if it exists.
      *
-     * @param kind the view of the page that fits: {@code engines}, {@code failover}, {@code switch}
-     *     or {@code transport}
-     * @param result a record with a {@link Machine} {@code machine} and its {@code options}
-     * @param negligible the ratio up to which there is no difference worth a word
+     * @param view {@code engines}, {@code failover}, {@code switch} or {@code transport}
+     * @param report a record with the components {@code machine} and {@code options}
      */
-    public record Content(String kind, Object result, double negligible) {
-
-        /** With the bound that all conclusions have. */
-        public Content(String kind, Object result) {
-            this(kind, result, Ratio.NEGLIGIBLE);
-        }
-    }
-
-    /** Writes a page; replaces the file if there is one. */
-    public static void write(Path file, Content content) throws IOException {
+    public static void write(Path file, String view, Object report) throws IOException {
+        Content content = new Content(view, report, Ratio.NEGLIGIBLE);
         StringBuilder script = new StringBuilder();
         for (String name : SCRIPTS) {
             script.append(resource(name)).append('\n');
@@ -59,7 +52,7 @@ public final class HtmlReport {
         Files.writeString(file, page);
     }
 
-    /** JSON in which no name or value can end the HTML element around it. */
+    /** Escapes JSON, so that no string in it can close the surrounding script element. */
     private static String embedded(String json) {
         return json.replace("<", "\\u003c");
     }
@@ -67,7 +60,7 @@ public final class HtmlReport {
     private static String resource(String name) throws IOException {
         try (InputStream in = HtmlReport.class.getResourceAsStream(name)) {
             if (in == null) {
-                throw new IllegalStateException(name + " is missing in the jar");
+                throw new IllegalStateException(name + " is missing from the jar");
             }
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }

@@ -14,7 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** Results as JSON: a record is an object, a duration a number of milliseconds. */
+/** Writes a report as JSON. A record becomes an object, and a duration a number of milliseconds. */
 public final class JsonFile {
 
     private static final Gson GSON =
@@ -36,7 +36,7 @@ public final class JsonFile {
 
     private JsonFile() {}
 
-    /** JSON has no infinity and no NaN. */
+    /** JSON has no infinity and no NaN, so they become null. */
     private static JsonElement number(Double value, Type type, JsonSerializationContext context) {
         return Double.isFinite(value) ? new JsonPrimitive(value) : JsonNull.INSTANCE;
     }
@@ -55,7 +55,7 @@ public final class JsonFile {
      *
      * @throws IllegalArgumentException if its folder is missing or cannot be written to
      */
-    public static void check(Path file) {
+    public static void checkWritable(Path file) {
         Path folder = file.toAbsolutePath().getParent();
         if (Files.isDirectory(file)) {
             throw new IllegalArgumentException(file + " is a folder");
@@ -68,12 +68,11 @@ public final class JsonFile {
         }
     }
 
-    /** {@code result} as JSON. */
     static String text(Object result) {
         return GSON.toJson(result);
     }
 
-    /** Writes {@code result}; replaces the file if there is one. */
+    /** Writes the report, replacing the file if it exists. */
     public static void write(Path file, Object result) throws IOException {
         try (Writer out = Files.newBufferedWriter(file)) {
             GSON.toJson(result, out);

@@ -5,22 +5,22 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The machine on which a run was measured, and what it takes to repeat the run there.
+ * The machine on which a run was measured, and the settings needed to repeat the run.
  *
  * @param system name, version and architecture of the operating system
  * @param java the Java virtual machine and its version
- * @param options the options of the virtual machine
- * @param processors the number of processors that it may use
- * @param heapBytesMax its largest heap
- * @param loadBefore the system's load in the minute before the run, in processes; negative if it is
- *     unknown
- * @param busy why the figures are inexact, if the machine did something else before; null if not
+ * @param options the JVM options
+ * @param processors the number of processors that the JVM may use
+ * @param heapBytesMax the maximum size of the heap
+ * @param loadBefore the load average of the minute before the run; negative if unknown
+ * @param busy a warning if the load average was high enough to disturb the run; otherwise null
  * @param measuredAt when the run began, {@code 2026-03-01T12:00:00Z}
  * @param version the version of the benchmark
- * @param command the command that made the run
+ * @param command the command line of the run
  */
 public record Machine(
         String system,
@@ -34,10 +34,12 @@ public record Machine(
         String version,
         String command) {
 
-    /** The property with the command as it was typed; Java's own has lost its quotation marks. */
-    public static final String TYPED = "quorate.typed";
+    /**
+     * The system property with the quoted command line; {@code sun.java.command} loses the quotes.
+     */
+    public static final String COMMAND_PROPERTY = "quorate.typed";
 
-    /** This machine, now. */
+    /** Describes this machine at this moment. */
     public static Machine now() {
         int processors = Runtime.getRuntime().availableProcessors();
         double load = ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
@@ -52,12 +54,14 @@ public record Machine(
                 busy(load, processors).orElse(null),
                 Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(),
                 version == null ? "development" : version,
-                System.getProperty(TYPED, property("sun.java.command")));
+                System.getProperty(COMMAND_PROPERTY, property("sun.java.command")));
     }
 
-    /** A reason why a run on this machine is inexact, if there is one. */
-    public Optional<String> warning() {
-        return Optional.ofNullable(busy);
+    /** Describes this machine, and passes a warning to {@code progress} if the machine is busy. */
+    public static Machine now(Consumer<String> progress) {
+        Machine machine = now();
+        Optional.ofNullable(machine.busy()).ifPresent(progress);
+        return machine;
     }
 
     static Optional<String> busy(double load, int processors) {

@@ -1,4 +1,4 @@
-/** The files that results are written to, and their description of the machine. */
+/** Writes results as text, JSON and HTML, and describes the machine that they were measured on. */
 @NullMarked
 package io.quorate.bench.report;
 

@@ -1,4 +1,4 @@
-/** Server processes on this machine, to be killed. */
+/** {@code quorate bench server}: key-value servers, measured through their clients. */
 @NullMarked
 package io.quorate.bench.server;
 

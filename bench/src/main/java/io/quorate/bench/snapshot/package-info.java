@@ -1,3 +1,5 @@
-/** Measures the cost of a snapshot of a large state for concurrent writes. */
-@org.jspecify.annotations.NullMarked
+/** {@code quorate bench snapshot}: measures how much a snapshot of a large state delays writes. */
+@NullMarked
 package io.quorate.bench.snapshot;
+
+import org.jspecify.annotations.NullMarked;

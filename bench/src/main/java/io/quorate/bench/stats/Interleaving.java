@@ -5,15 +5,15 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 
-/** The order in which a round measures its cases: another one each round, the same each run. */
+/**
+ * The order in which a round measures its cases. It differs between rounds, but not between runs.
+ */
 public final class Interleaving {
 
     private Interleaving() {}
 
     /**
-     * All of {@code cases} once, in an order that makes no case always the neighbour of another.
-     *
-     * @param round from 1 up
+     * Shuffles the cases with the round as the seed, so that no case always follows the same one.
      */
     public static <T> List<T> of(List<T> cases, int round) {
         List<T> order = new ArrayList<>(cases);

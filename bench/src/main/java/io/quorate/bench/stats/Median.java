@@ -5,12 +5,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 
-/** The value in the middle. */
+/** Computes medians. */
 public final class Median {
 
     private Median() {}
 
-    /** The median of a figure of {@code samples}, as {@link #of(List)} has it. */
+    /** The median of one figure of the samples. */
     public static <S> double of(List<S> samples, ToDoubleFunction<S> figure) {
         return of(samples.stream().mapToDouble(figure).boxed().toList());
     }
@@ -18,7 +18,7 @@ public final class Median {
     /**
      * The middle one of {@code values}, or the mean of the two in the middle.
      *
-     * @throws IllegalArgumentException if there is none
+     * @throws IllegalArgumentException if there are no values
      */
     public static double of(List<Double> values) {
         if (values.isEmpty()) {

@@ -4,17 +4,16 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** The smallest value that a given share of all values does not exceed. */
+/** Computes percentiles. */
 public final class Percentile {
 
     private Percentile() {}
 
     /**
-     * The percentile of {@code values} by the nearest rank: one of them, never something between
-     * two.
+     * The percentile of {@code values} by the nearest-rank method, without interpolation.
      *
      * @param percent more than 0, up to 100
-     * @throws IllegalArgumentException if there is no value, or no such percentile
+     * @throws IllegalArgumentException if there are no values, or the percentage is out of range
      */
     public static double of(List<Double> values, double percent) {
         if (values.isEmpty() || !(percent > 0 && percent <= 100)) {

@@ -5,26 +5,25 @@ import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
 /**
- * By how much one series of measurements exceeds another, with an interval that tells how certain
- * that is.
+ * The ratio of two series of paired measurements, with its confidence interval.
  *
- * <p>Both were measured once in each round, one soon after the other, so a temporary slowdown of
- * the machine affects both. The logarithms of their quotients are averaged; the interval is
- * Student's, for the confidence asked for.
+ * <p>The two measurements of a pair were taken in the same round, shortly after each other, so a
+ * temporary slowdown of the machine affects both. The interval is Student's t interval of the mean
+ * of the pairs' log ratios.
  *
- * @param estimate the geometric mean of the quotients
- * @param low where the interval begins; 0 if one round alone was measured
- * @param high where it ends; infinite if one round alone was measured
- * @param confidence how often such intervals hold the true ratio
- * @param rounds how many pairs were measured
+ * @param estimate the geometric mean of the pairs' ratios
+ * @param low the lower end of the interval; 0 if there was only one round
+ * @param high the upper end; infinite if there was only one round
+ * @param confidence the confidence level of the interval
+ * @param rounds the number of pairs
  */
 public record Ratio(double estimate, double low, double high, double confidence, int rounds) {
 
     /** A difference of two per cent or less is not reported, however certain it is. */
     public static final double NEGLIGIBLE = 1.02;
 
-    /** An interval wider than this is shown as this wide. */
-    private static final double FAR = 1_000;
+    /** A larger ratio is printed as "more than" this number. */
+    private static final double PRINTED_MAX = 1_000;
 
     /**
      * Compares measurements of the same rounds.
@@ -54,12 +53,12 @@ public record Ratio(double estimate, double low, double high, double confidence,
             squares += (log - mean) * (log - mean);
         }
         double deviation = Math.sqrt(squares / (rounds - 1) / rounds);
-        double half = StudentT.reach(confidence, rounds - 1) * deviation;
+        double half = StudentT.criticalValue(confidence, rounds - 1) * deviation;
         return new Ratio(
                 Math.exp(mean), Math.exp(mean - half), Math.exp(mean + half), confidence, rounds);
     }
 
-    /** Compares a figure of samples, as {@link #of(double[], double[], double)} has it. */
+    /** Compares one figure of two lists of samples, which are paired by position. */
     public static <S> Ratio of(
             List<S> left, List<S> right, ToDoubleFunction<S> figure, double confidence) {
         return of(
@@ -75,15 +74,15 @@ public record Ratio(double estimate, double low, double high, double confidence,
         return value;
     }
 
-    /** Whether the whole interval lies on one side, by more than a negligible amount. */
+    /** Whether the whole interval is above or below 1 by more than a negligible amount. */
     public boolean isDifferent() {
         return low > NEGLIGIBLE || high < 1 / NEGLIGIBLE;
     }
 
-    /** The conclusion, in one sentence for people. */
+    /** The result of the comparison in one sentence. */
     public String verdict(String left, String right) {
         if (rounds == 1) {
-            return "one round says nothing about the difference between " + left + " and " + right;
+            return "one round is too few to compare " + left + " and " + right;
         }
         if (!isDifferent()) {
             return "no difference seen between " + left + " and " + right + " (" + interval() + ")";
@@ -103,8 +102,8 @@ public record Ratio(double estimate, double low, double high, double confidence,
     }
 
     private static String number(double value) {
-        if (value > FAR) {
-            return "more than " + (int) FAR;
+        if (value > PRINTED_MAX) {
+            return "more than " + (int) PRINTED_MAX;
         }
         return String.format(Locale.ROOT, value < 10 ? "%.2f" : "%.1f", value);
     }

@@ -1,6 +1,6 @@
 package io.quorate.bench.stats;
 
-/** Student's t distribution with a whole number of degrees of freedom. */
+/** Student's t distribution with an integer number of degrees of freedom. */
 final class StudentT {
 
     private static final int STEPS = 200;
@@ -8,13 +8,13 @@ final class StudentT {
     private StudentT() {}
 
     /**
-     * The distance from 0, in both directions, within which the share {@code inside} of the
-     * distribution lies.
+     * The two-sided critical value: the t for which the share {@code inside} of the distribution is
+     * between -t and t. Found by bisection.
      *
      * @param inside more than 0 and less than 1
      * @param degrees degrees of freedom, from 1 up
      */
-    static double reach(double inside, int degrees) {
+    static double criticalValue(double inside, int degrees) {
         if (!(inside > 0 && inside < 1) || degrees < 1) {
             throw new IllegalArgumentException(
                     "no interval for a share of "

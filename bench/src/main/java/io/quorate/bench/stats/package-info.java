@@ -1,4 +1,4 @@
-/** Statistics of measurements that scatter: medians, intervals, conclusions. */
+/** Statistics of noisy measurements: medians, percentiles, and ratios with confidence intervals. */
 @NullMarked
 package io.quorate.bench.stats;
 

@@ -1,40 +1,40 @@
 package io.quorate.bench.switching;
 
-import io.quorate.bench.failover.Timeline;
+import io.quorate.bench.cluster.Timeline;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change of engine that all nodes have completed, with its moments by {@link System#nanoTime}.
+ * An engine change that all nodes have completed. Its times are those of {@link System#nanoTime}.
  */
 record Change(
         int generation,
         String engine,
-        long askedNanos,
-        long answeredNanos,
+        long requestNanos,
+        long responseNanos,
         long completedNanos,
-        List<String> repetitions,
+        List<String> retryReasons,
         ChangeSample.@Nullable Kill kill) {
 
     /**
-     * What the client saw of it.
+     * Combines the change with the pause that the client saw.
      *
-     * @param originNanos when the timeline of the run began
-     * @param toNanos a moment at which writes were served again
+     * @param originNanos the beginning of the run's timeline
+     * @param toNanos a time after the change at which writes were served again
      */
-    ChangeSample sample(Timeline timeline, long originNanos, long toNanos, int failedCalls) {
-        Timeline.Gap pause = timeline.longestGap(askedNanos, toNanos);
+    ChangeSample sample(Timeline timeline, long originNanos, long toNanos, long failedCalls) {
+        Timeline.Gap pause = timeline.longestGap(requestNanos, toNanos);
         return new ChangeSample(
                 generation,
                 engine,
-                (askedNanos - originNanos) / 1e6,
-                (answeredNanos - askedNanos) / 1e6,
-                (completedNanos - askedNanos) / 1e6,
-                (pause.beginNanos() - askedNanos) / 1e6,
+                (requestNanos - originNanos) / 1e6,
+                (responseNanos - requestNanos) / 1e6,
+                (completedNanos - requestNanos) / 1e6,
+                (pause.beginNanos() - requestNanos) / 1e6,
                 pause.nanos() / 1e6,
-                timeline.latencies(askedNanos, toNanos).getMaxValue() / 1e6,
+                timeline.latencies(requestNanos, toNanos).getMaxValue() / 1e6,
                 failedCalls,
-                repetitions,
+                retryReasons,
                 kill);
     }
 }

@@ -4,22 +4,23 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One change of engine. All times but {@code askedMillis} count from its first request.
+ * The measurements of one engine change. All times but {@code askedMillis} count from the first
+ * request for the change.
  *
- * @param generation its number, from 1 up
- * @param engine the engine after it
- * @param askedMillis when it was asked for, from the begin of the timeline
- * @param answeredMillis when a request was answered with success
- * @param completedMillis when all nodes had completed it, a killed one too
+ * @param generation the generation that the change begins, from 1 up
+ * @param engine the new engine
+ * @param askedMillis the time of the first request, from the beginning of the timeline
+ * @param answeredMillis when a request succeeded
+ * @param completedMillis when all nodes, including a killed one, had completed the change
  * @param pauseFromMillis when the pause began
- * @param pauseMillis the longest time without an acknowledgement, until writes were served after
- *     its completion
- * @param slowestWriteMillis the longest latency of a write in that time
- * @param failedCalls writes that were refused or had an unknown outcome in that time
- * @param repetitions for each request that had to be repeated, why
+ * @param pauseMillis the longest time without an acknowledgement, from the request until writes
+ *     were served after the completion
+ * @param slowestWriteMillis the longest latency of a write in that period
+ * @param failedCalls the writes in that period that were refused or have an unknown outcome
+ * @param repetitions the reason for each retry of the request
  * @param kill null if no node was killed
  */
-public record ChangeSample(
+record ChangeSample(
         int generation,
         String engine,
         double askedMillis,
@@ -28,32 +29,29 @@ public record ChangeSample(
         double pauseFromMillis,
         double pauseMillis,
         double slowestWriteMillis,
-        int failedCalls,
+        long failedCalls,
         List<String> repetitions,
         @Nullable Kill kill) {
 
-    /** How far a change had come. */
-    public enum Phase {
-        /** The request had no answer yet. */
+    /** The progress of a change. */
+    enum Phase {
+        /** The request has no response yet. */
         UNANSWERED,
-        /** It had one, and some node had not completed the change. */
+        /** The request has a response, but some node has not completed the change. */
         COMPLETING,
-        /** All nodes had completed the change. */
+        /** All nodes have completed the change. */
         OVER
     }
 
     /**
      * The kill of a node.
      *
-     * @param node its number
-     * @param led whether it led before the change
-     * @param atMillis when it was killed
-     * @param phase as seen just before the kill
+     * @param led whether the node was the leader before the change
+     * @param phase the progress of the change just before the kill
      */
-    public record Kill(int node, boolean led, double atMillis, Phase phase) {}
+    record Kill(int node, boolean led, double atMillis, Phase phase) {}
 
-    /** Whether a node was killed while the change was under way. */
-    public boolean isHit() {
+    boolean isKillDuringChange() {
         return kill != null && kill.phase() != Phase.OVER;
     }
 }

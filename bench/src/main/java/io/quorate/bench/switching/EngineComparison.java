@@ -10,19 +10,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * A figure of the same cluster under each of two engines.
  *
- * <p>A cluster drifts: its code gets compiled, its store grows. So a stretch is compared with the
- * geometric mean of the one before and the one after it, which cancels a steady drift. No stretch
- * is used twice, since the interval needs independent quotients.
+ * <p>A cluster's speed drifts, because the JIT compiles its code and its store grows. So a stretch
+ * is compared with the geometric mean of the one before and the one after it, which cancels a
+ * steady drift. No stretch is used twice, since the confidence interval needs independent ratios.
  *
  * @param figure what is compared, with its unit
  * @param first its median under the first engine
  * @param second its median under the second engine
- * @param ratio of the second engine to the first; null if there was one change only
+ * @param ratio the second engine's figure divided by the first's; null if there was only one change
  */
-public record EngineComparison(String figure, double first, double second, @Nullable Ratio ratio) {
+record EngineComparison(String figure, double first, double second, @Nullable Ratio ratio) {
 
-    /** How often the intervals hold the true ratio. */
-    public static final double CONFIDENCE = 0.99;
+    /** The confidence level of the intervals. */
+    static final double CONFIDENCE = 0.99;
 
     /**
      * Compares throughput and latency of two or more stretches, in which the engines take turns.

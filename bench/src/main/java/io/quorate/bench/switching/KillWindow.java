@@ -4,15 +4,15 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The time from the request for a change in which a kill falls. A fixed one would, on a slow
- * machine, end before the old engine is sealed. This one adapts until about half of the kills come
- * before the answer.
+ * The period after the request for a change in which a node is killed. On a slow machine, a fixed
+ * period would end before the old engine is sealed, so the period adapts until about half of the
+ * kills come before the response.
  */
 record KillWindow(long nanos) {
 
     private static final long NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(1);
 
-    /** The window after a kill in this phase. */
+    /** The window for the next change, given the phase in which the last kill fell. */
     KillWindow after(ChangeSample.Phase phase) {
         double factor =
                 switch (phase) {
@@ -23,7 +23,7 @@ record KillWindow(long nanos) {
         return new KillWindow(Math.max(NANOS_MIN, Math.round(nanos * factor)));
     }
 
-    /** A random moment in it. */
+    /** Draws a time within the window, in nanoseconds after the request. */
     long draw(Random random) {
         return Math.round(random.nextDouble() * nanos);
     }

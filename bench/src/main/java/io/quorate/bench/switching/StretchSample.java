@@ -1,18 +1,16 @@
 package io.quorate.bench.switching;
 
-import io.quorate.bench.failover.Timeline;
+import io.quorate.bench.cluster.Timeline;
 import org.HdrHistogram.Histogram;
 
 /**
- * An engine under load while no change is under way.
+ * The measurements of one stretch: a period between two changes in which one engine serves the
+ * load.
  *
- * @param engine its name
- * @param rate acknowledged writes a second
- * @param p50Millis the latency that half of the writes did not exceed
- * @param p99Millis the latency that 99 of a hundred did not exceed
- * @param pauseMillis the longest time in which no write was acknowledged
+ * @param rate acknowledged writes per second
+ * @param pauseMillis the longest time without an acknowledgement
  */
-public record StretchSample(
+record StretchSample(
         String engine, double rate, double p50Millis, double p99Millis, double pauseMillis) {
 
     static StretchSample of(String engine, Timeline timeline, long fromNanos, long toNanos) {

@@ -1,25 +1,56 @@
 package io.quorate.bench.switching;
 
+import io.quorate.bench.cluster.Audit;
 import io.quorate.bench.report.Machine;
+import io.quorate.bench.stats.Median;
 import java.util.List;
 
-/**
- * The results of the benchmark.
- *
- * @param machine where it ran
- * @param options its options
- * @param runs one for each transport
- */
-public record SwitchReport(Machine machine, SwitchOptions options, List<SwitchRun> runs) {
+/** The results of {@code bench switch}, with one run for each transport. */
+record SwitchReport(Machine machine, SwitchOptions options, List<Run> runs) {
 
-    /** Whether the nodes of every cluster hold what the client was told. */
-    public boolean isExact() {
+    /**
+     * The results of one cluster.
+     *
+     * @param killsUnderWay the kills that happened while a change was in progress
+     * @param failures some of the reasons why writes failed
+     * @param stretches the stretch before the first change, and the one after each change
+     * @param served the timeline: the number of acknowledged writes in each bucket of 10 ms
+     */
+    record Run(
+            String transport,
+            Pauses pauses,
+            long killsUnderWay,
+            Audit audit,
+            List<String> failures,
+            List<EngineComparison> comparisons,
+            List<ChangeSample> changes,
+            List<StretchSample> stretches,
+            List<Integer> served) {}
+
+    /**
+     * The median and the longest of the pauses that the changes caused.
+     *
+     * @param betweenChangesMillis the longest pause outside any change, as a baseline for the
+     *     machine
+     */
+    record Pauses(double medianMillis, double longestMillis, double betweenChangesMillis) {
+
+        static Pauses of(List<ChangeSample> changes, List<StretchSample> stretches) {
+            return new Pauses(
+                    Median.of(changes, ChangeSample::pauseMillis),
+                    changes.stream().mapToDouble(ChangeSample::pauseMillis).max().orElseThrow(),
+                    stretches.stream().mapToDouble(StretchSample::pauseMillis).max().orElseThrow());
+        }
+    }
+
+    /** Whether every cluster has passed its audit. */
+    boolean isExact() {
         return runs.stream().allMatch(run -> run.audit().isExact());
     }
 
-    /** Whether it is exact, and no call failed unless nodes were killed. */
-    public boolean isGood() {
+    /** Whether the audits passed, and no write failed unless nodes were killed. */
+    boolean isGood() {
         return isExact()
-                && (options.kill() || runs.stream().allMatch(run -> run.audit().failed() == 0));
+                && (options.kill || runs.stream().allMatch(run -> run.audit().failed() == 0));
     }
 }

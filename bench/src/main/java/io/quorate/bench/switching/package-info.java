@@ -1,4 +1,7 @@
-/** Changes the engine of a cluster under load, and measures how long nothing is served. */
+/**
+ * {@code quorate bench switch}: changes the engine of a cluster under load, and measures the
+ * pauses.
+ */
 @NullMarked
 package io.quorate.bench.switching;
 

@@ -1,28 +1,23 @@
 package io.quorate.bench.transport;
 
-/** The near end of a connection whose far end sends everything back. */
-interface EchoLink extends AutoCloseable {
+import java.util.function.IntConsumer;
 
-    /** Sends batches of one load. */
-    @FunctionalInterface
-    interface Sender {
-        /** Sends the batch of a slot. Never blocks. */
-        void send(int slot);
+/** The client end of a connection whose other end echoes everything. */
+interface EchoLink {
+
+    /** Receives the echoes, one call at a time. */
+    interface Receiver {
+        /** Reports that a number of envelopes of a slot's batch have come back. */
+        void echoed(int slot, int envelopes);
     }
 
-    /** Receives the replies: one call at a time. */
-    @FunctionalInterface
-    interface Returns {
-        /** This many envelopes of the batch of a slot are back. */
-        void returned(int slot, int envelopes);
-    }
+    /**
+     * Prepares for new traffic, when none of the previous traffic is in flight.
+     *
+     * @return a function that sends the batch of a slot without blocking
+     */
+    IntConsumer prepare(Traffic traffic, Receiver receiver);
 
-    /** Prepares for a load. Nothing of the previous one may be in flight any more. */
-    Sender prepare(Load load, Returns returns);
-
-    /** The state of the connection, for people. */
-    String state();
-
-    @Override
-    void close();
+    /** The state of the connection, for error messages. */
+    String describe();
 }

@@ -1,49 +1,55 @@
 package io.quorate.bench.transport;
 
+import io.quorate.bench.load.WarmUp;
 import io.quorate.bench.report.Machine;
 import io.quorate.bench.stats.Median;
 import io.quorate.bench.stats.Ratio;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
- * The results of a run.
- *
- * @param machine where it ran
- * @param options the options of the run
- * @param warmUps the warm-up of each case
- * @param samples each case once in each round, in the order in which they were measured
- * @param summaries each case over all rounds
+ * The results of {@code bench transport}. The samples are in the order in which they were taken.
  */
-public record TransportReport(
+record TransportReport(
         Machine machine,
         TransportOptions options,
-        List<WarmUp> warmUps,
-        List<TransportSample> samples,
+        List<CaseWarmUp> warmUps,
+        List<Sample> samples,
         List<Summary> summaries) {
 
-    /**
-     * The warm-up of a case.
-     *
-     * @param measured the case
-     * @param millis how long it took
-     * @param flat whether its rate was flat then; if not, time was up
-     */
-    public record WarmUp(TransportCase measured, long millis, boolean flat) {}
+    /** A transport or a Netty baseline, by name, under a load. */
+    record Case(String transport, Traffic load) {
+        @Override
+        public String toString() {
+            return transport + ", " + load;
+        }
+    }
+
+    /** The {@link WarmUp} of a case. */
+    record CaseWarmUp(Case measured, long millis, boolean flat) {}
 
     /**
-     * A case over all rounds.
+     * One measurement of a case. A latency is that of a batch, from sending its first envelope to
+     * receiving its last.
      *
-     * @param measured the case
-     * @param envelopesPerSecond the median
-     * @param p50Micros the median of the rounds' p50
-     * @param p99Micros the median of the rounds' p99
-     * @param cpuMicrosPerEnvelope the median
-     * @param comparisons comparisons with each bare echo of the same batches; none for the echoes
-     *     themselves
+     * @param cpuMicrosPerEnvelope the CPU time of both processes; 0 if the system does not report
+     *     it
      */
-    public record Summary(
-            TransportCase measured,
+    record Sample(
+            Case measured,
+            int round,
+            double envelopesPerSecond,
+            double p50Micros,
+            double p99Micros,
+            double cpuMicrosPerEnvelope) {}
+
+    /**
+     * The medians of a case over all rounds, and for a transport a comparison with each baseline.
+     */
+    record Summary(
+            Case measured,
             double envelopesPerSecond,
             double p50Micros,
             double p99Micros,
@@ -51,77 +57,56 @@ public record TransportReport(
             List<Comparison> comparisons) {}
 
     /**
-     * A comparison of a transport with a bare echo.
+     * The ratios of a transport's figures to those of a Netty baseline.
      *
-     * @param bare its name
-     * @param throughput the transport's throughput divided by the echo's
-     * @param p50 the transport's p50 divided by the echo's
-     * @param verdict the conclusion, in words: of throughput or, for a round trip, of p50
+     * @param bare the name of the baseline
+     * @param verdict the result in words: about p50 for a round trip, otherwise about throughput
      */
-    public record Comparison(String bare, Ratio throughput, Ratio p50, String verdict) {}
+    record Comparison(String bare, Ratio throughput, Ratio p50, String verdict) {}
 
+    /** Creates a report, and computes its summaries from the samples. */
     static TransportReport of(
             Machine machine,
             TransportOptions options,
-            List<TransportCase> cases,
-            List<WarmUp> warmUps,
-            List<TransportSample> samples) {
+            List<CaseWarmUp> warmUps,
+            List<Sample> samples) {
+        Map<Case, List<Sample>> byCase =
+                samples.stream().collect(Collectors.groupingBy(Sample::measured));
         List<Summary> summaries = new ArrayList<>();
-        for (TransportCase measured : cases) {
-            summaries.add(summary(measured, samples, options.confidence()));
-        }
-        return new TransportReport(
-                machine, options, warmUps, List.copyOf(samples), List.copyOf(summaries));
-    }
-
-    private static Summary summary(
-            TransportCase measured, List<TransportSample> samples, double confidence) {
-        List<TransportSample> own = of(measured, samples);
-        List<Comparison> comparisons = new ArrayList<>();
-        if (!TransportBenchmark.BARE.contains(measured.transport())) {
-            for (String bare : TransportBenchmark.BARE) {
-                comparisons.add(
-                        comparison(
-                                measured,
-                                own,
-                                bare,
-                                of(new TransportCase(bare, measured.load()), samples),
-                                confidence));
+        for (Case measured : options.cases()) {
+            List<Sample> own = byCase.getOrDefault(measured, List.of());
+            List<Comparison> comparisons = new ArrayList<>();
+            if (!NettyEcho.NAMES.contains(measured.transport())) {
+                for (String name : NettyEcho.NAMES) {
+                    List<Sample> baseline =
+                            byCase.getOrDefault(new Case(name, measured.load()), List.of());
+                    comparisons.add(compare(own, baseline, options.confidence));
+                }
             }
+            summaries.add(
+                    new Summary(
+                            measured,
+                            Median.of(own, Sample::envelopesPerSecond),
+                            Median.of(own, Sample::p50Micros),
+                            Median.of(own, Sample::p99Micros),
+                            Median.of(own, Sample::cpuMicrosPerEnvelope),
+                            comparisons));
         }
-        return new Summary(
-                measured,
-                Median.of(own, TransportSample::envelopesPerSecond),
-                Median.of(own, TransportSample::p50Micros),
-                Median.of(own, TransportSample::p99Micros),
-                Median.of(own, TransportSample::cpuMicrosPerEnvelope),
-                List.copyOf(comparisons));
+        return new TransportReport(machine, options, warmUps, samples, summaries);
     }
 
-    private static Comparison comparison(
-            TransportCase measured,
-            List<TransportSample> own,
-            String bare,
-            List<TransportSample> bareSamples,
-            double confidence) {
-        Ratio throughput =
-                Ratio.of(own, bareSamples, TransportSample::envelopesPerSecond, confidence);
-        Ratio p50 = Ratio.of(own, bareSamples, TransportSample::p50Micros, confidence);
-        boolean roundTrip = measured.load().equals(Load.ROUND_TRIP);
+    private static Comparison compare(List<Sample> own, List<Sample> baseline, double confidence) {
+        Case measured = own.get(0).measured();
+        String name = baseline.get(0).measured().transport();
+        Ratio throughput = Ratio.of(own, baseline, Sample::envelopesPerSecond, confidence);
+        Ratio p50 = Ratio.of(own, baseline, Sample::p50Micros, confidence);
         String verdict =
-                (roundTrip ? "round trip: " : "throughput, " + measured.load() + ": ")
-                        + (roundTrip ? p50 : throughput).verdict(measured.transport(), bare);
-        return new Comparison(bare, throughput, p50, verdict);
-    }
-
-    private static List<TransportSample> of(TransportCase measured, List<TransportSample> samples) {
-        List<TransportSample> found = new ArrayList<>();
-        for (TransportSample sample : samples) {
-            if (sample.measured().equals(measured)) {
-                found.add(sample);
-            }
-        }
-        found.sort((a, b) -> Integer.compare(a.round(), b.round()));
-        return found;
+                measured.load().equals(Traffic.ROUND_TRIP)
+                        ? "round trip: " + p50.verdict(measured.transport(), name)
+                        : "throughput, "
+                                + measured.load()
+                                + ": "
+                                + throughput.verdict(measured.transport(), name);
+        return new Comparison(name, throughput, p50, verdict);
     }
 }

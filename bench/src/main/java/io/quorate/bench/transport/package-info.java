@@ -1,4 +1,7 @@
-/** Transports between two processes, beside a bare Netty echo of the same batches. */
+/**
+ * {@code quorate bench transport}: echoes envelopes between two processes over each transport, and
+ * compares that with bare Netty echoes of the same batches.
+ */
 @NullMarked
 package io.quorate.bench.transport;
 

@@ -14,7 +14,7 @@ function showFailover(result) {
       ["another node leads", summary.elected], ["first write by a new leader", summary.firstServed],
       ["longest time without a write", summary.outage], ["killed node back and caught up", summary.caughtUp],
     ].map(([what, { p50, p90, p99, max }]) => [clusterOf(summary.combination), what, p50, p90, p99, max]))));
-  section("Writes", table(["cluster", "rounds", "acknowledged", "lost", "uncalled for", "unknown", "refused", "digests"],
+  section("Writes", table(["cluster", "rounds", "acknowledged", "lost", "unexpected", "unknown", "refused", "digests"],
     result.summaries.map(({ combination, rounds, acknowledged, findings, unknown, refused }) =>
       [clusterOf(combination), rounds, acknowledged, findings.lost, findings.uncalledFor, unknown, refused,
         findings.digestsEqual ? "equal" : "DIFFER"])));

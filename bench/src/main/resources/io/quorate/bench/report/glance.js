@@ -7,7 +7,7 @@ const differs = ({ low, high }) => high !== null && (low > negligible || high < 
 
 const factor = value => value > 100 ? "over 100" : value >= 9.95 ? value.toFixed(0) : value.toFixed(2);
 
-// Rows: [{name, note, ratio, more, less}]; more and less say what a ratio above and below 1 means.
+// Rows: [{name, note, ratio, more, less}]; more and less explain what a ratio above and below 1 means.
 function glance(rows) {
   const reach = Math.max(1.25, ...rows.filter(row => row.ratio.high !== null).map(({ ratio }) => Math.max(ratio.high, 1 / ratio.low)));
   const end = Math.min(FACTOR_MAX, [1.25, 1.5, 2, 3, 5, 10].find(limit => limit >= reach) || FACTOR_MAX);

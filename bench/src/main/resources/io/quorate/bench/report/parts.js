@@ -1,6 +1,6 @@
 "use strict";
 
-// What all reports are made of: elements, sections, tables, numbers.
+// The building blocks of all reports: elements, sections, tables, numbers.
 
 const COLORS = 8;
 
@@ -17,7 +17,7 @@ function section(title, ...children) {
   document.getElementById("main").append(element("section", {}, element("h2", {}, title), ...children));
 }
 
-// Columns of numbers have as many decimals in each row; null is what was not measured.
+// All rows of a numeric column have the same number of decimals; null means not measured.
 function table(header, rows) {
   const isNumber = header.map((unused, column) =>
     rows.every(row => typeof row[column] === "number" || row[column] === null));
@@ -30,7 +30,7 @@ function table(header, rows) {
   return element("table", {}, element("thead", {}, head), element("tbody", {}, ...body));
 }
 
-// Enough for two digits of the smallest, but no more than four of the largest.
+// Enough decimals to show two digits of the smallest value, but at most four digits of the largest.
 function decimalsFor(values) {
   const sizes = values.filter(value => value !== null && value !== 0 && !Number.isInteger(value)).map(Math.abs);
   if (sizes.length === 0) {
@@ -55,7 +55,7 @@ function short(value) {
   return +(value / factor).toPrecision(3) + unit;
 }
 
-// Microseconds in the unit that people use for as many.
+// Formats microseconds in the most readable unit of time.
 function time(micros) {
   const [factor, unit] = micros >= 1e6 ? [1e6, " s"] : micros >= 1e3 ? [1e3, " ms"] : [1, " µs"];
   return +(micros / factor).toPrecision(3) + unit;

@@ -1,4 +1,4 @@
-// Plots of lines, bands and dots, as wide as their place.
+// Plots of lines, bands and dots, as wide as their container.
 
 const FRAME = { left: 64, right: 16, top: 12, bottom: 42, pad: 8 };
 const plots = [];
@@ -17,7 +17,7 @@ function roundUp(value) {
   return [1, 2, 5, 10].map(step => step * power).find(limit => limit >= value * 0.999999);
 }
 
-// ---- scales: where a value is between 0 and 1, and which values are written there ----
+// ---- scales: map a value to a position from 0 to 1, and choose the axis labels ----
 
 function linear(low, high) {
   const step = roundUp(Math.max(high - low, 1e-9) / 5);
@@ -39,13 +39,13 @@ function logarithmic(low, high, text = short) {
   return { share: value => (Math.log10(value) - begin) / (end - begin), ticks };
 }
 
-// Only these values, at even intervals.
+// A scale of only these values, evenly spaced.
 function stations(values) {
   const last = Math.max(1, values.length - 1);
   return { share: value => values.indexOf(value) / last, ticks: values.map(at => ({ at, text: short(at) })) };
 }
 
-// Percentiles, with as much room for 99 to 99.9 as for 90 to 99.
+// A scale of percentiles, with as much space for 99 to 99.9 as for 90 to 99.
 function percentiles() {
   const share = value => -Math.log10(Math.max(1e-4, 1 - value / 100)) / 4;
   return { share, ticks: [0, 50, 90, 99, 99.9, 99.99].map(at => ({ at, text: String(at) })) };
@@ -59,14 +59,14 @@ function extent(values) {
 // ---- the plot ----
 
 // Series: [{points: [[x, y]], low: [[x, y]], high: [[x, y]], dots: [[x, y]], color}], each part optional;
-// color is a place in the legend, by default that of the series.
+// color is an index into the legend, by default the index of the series.
 function plot(title, xTitle, yTitle, xScale, yScale, series) {
   const svg = drawn("svg", { role: "img", "aria-label": `${title}: ${yTitle} by ${xTitle}` });
   plots.push(() => draw(svg, xTitle, yTitle, xScale, yScale, series));
   return element("figure", {}, element("figcaption", {}, title), svg);
 }
 
-// To be called once the plots have their places, and again when these change.
+// Call this once the plots are laid out, and again when their size changes.
 function drawPlots() {
   plots.forEach(each => each());
 }

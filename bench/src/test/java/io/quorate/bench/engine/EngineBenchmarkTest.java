@@ -3,10 +3,11 @@ package io.quorate.bench.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.bench.Arguments;
+import io.quorate.bench.throughput.ClusterReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -21,23 +22,10 @@ class EngineBenchmarkTest {
     void measuresEveryCaseOnceInEachRoundAndLeavesNothingBehind() throws Exception {
         List<String> progress = new ArrayList<>();
         EngineOptions options =
-                new EngineOptions(
-                        List.of("raft", "mock"),
-                        List.of("inmemory"),
-                        List.of("memory", "wal"),
-                        3,
-                        false,
-                        List.of(16),
-                        List.of(4),
-                        List.of(200),
-                        List.of(0, 50),
-                        Duration.ofMillis(200),
-                        Duration.ZERO,
-                        1,
-                        0.99,
-                        folder);
+                options(
+                        "--engines=raft,mock --storage=memory,wal --rates=200 --reads=0,50 --seconds=0.2");
 
-        EngineReport report = new EngineBenchmark(options, progress::add).run();
+        ClusterReport report = EngineBenchmark.run(options, progress::add);
 
         assertThat(report.samples()).hasSize(4 * 4);
         assertThat(report.samples())
@@ -52,8 +40,8 @@ class EngineBenchmarkTest {
         assertThat(report.comparisons()).hasSize(4 * 6);
         assertThat(report.comparisons().get(0).verdict())
                 .isEqualTo(
-                        "16 B, 4 outstanding, throughput: one round says nothing about the"
-                                + " difference between raft/inmemory/memory and"
+                        "16 B, 4 outstanding, throughput: one round is too few to"
+                                + " compare raft/inmemory/memory and"
                                 + " mock/inmemory/memory");
         assertThat(report.warmUps()).hasSize(8);
         assertThat(progress).contains("round 1 of 1: raft/inmemory/wal");
@@ -64,7 +52,7 @@ class EngineBenchmarkTest {
     void replicasCanBeProcessesOfTheirOwn() throws Exception {
         List<String> progress = new ArrayList<>();
 
-        EngineReport report = new EngineBenchmark(inProcesses("grpc"), progress::add).run();
+        ClusterReport report = EngineBenchmark.run(inProcesses("grpc"), progress::add);
 
         assertThat(report.isGood()).as(report.breakdowns() + " " + report.samples()).isTrue();
         assertThat(report.samples()).hasSize(2);
@@ -87,28 +75,27 @@ class EngineBenchmarkTest {
 
     @Test
     void transportThatStaysInOneProcessCannotReachOthers() {
-        EngineOptions options = inProcesses("inmemory");
-        assertThatThrownBy(() -> new EngineBenchmark(options, line -> {}))
+
+        assertThatThrownBy(() -> inProcesses("inmemory"))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("--transports inmemory does not cross processes");
     }
 
     private EngineOptions inProcesses(String transport) {
-        return new EngineOptions(
-                List.of("raft"),
-                List.of(transport),
-                List.of("wal"),
-                3,
-                true,
-                List.of(16),
-                List.of(4),
-                List.of(100),
-                List.of(0),
-                Duration.ofMillis(300),
-                Duration.ZERO,
-                1,
-                0.99,
-                folder);
+        return options(
+                "--engines=raft --storage=wal --processes --rates=100 --seconds=0.3 --transports="
+                        + transport);
+    }
+
+    private EngineOptions options(String words) {
+        EngineOptions options =
+                Arguments.parse(
+                        new EngineOptions(),
+                        words
+                                + " --sizes=16 --outstanding=4 --warm-up=0 --rounds=1 --dir="
+                                + folder);
+        options.check();
+        return options;
     }
 
     private List<Path> files() throws IOException {

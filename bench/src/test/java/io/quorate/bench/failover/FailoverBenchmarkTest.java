@@ -3,10 +3,15 @@ package io.quorate.bench.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.bench.Arguments;
+import io.quorate.bench.cluster.FakeServers;
 import io.quorate.bench.failover.FailoverReport.Summary;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -14,13 +19,38 @@ import org.junit.jupiter.api.Timeout;
 class FailoverBenchmarkTest {
 
     private static final FailoverOptions TWO_ROUNDS =
-            new FailoverOptions(List.of("raft"), List.of("grpc"), 2, 2);
+            options("--engines=raft --rounds=2 --outstanding=2");
 
     private final List<String> progress = new ArrayList<>();
 
     private FailoverReport run(FailoverOptions options, FakeServers servers)
             throws IOException, InterruptedException {
-        return new FailoverBenchmark(options, combination -> servers, progress::add).run();
+        return runAll(options, combination -> servers);
+    }
+
+    private FailoverReport runAll(
+            FailoverOptions options, Function<FailoverReport.Case, FakeServers> factory)
+            throws IOException, InterruptedException {
+        ElectionTimeout timeout =
+                new ElectionTimeout(Duration.ofMillis(50), Duration.ofMinutes(10));
+        return FailoverBenchmark.run(
+                options,
+                (parts, closer) -> {
+                    FakeServers servers = closer.register(factory.apply(parts));
+                    return new FailoverBenchmark.Subject(
+                            servers.cluster(), servers::write, Optional.of(timeout));
+                },
+                progress::add);
+    }
+
+    private static FailoverOptions options(String words) {
+        return Arguments.parse(new FailoverOptions(), words);
+    }
+
+    @Test
+    void everyEngineRunsOverEveryTransport() {
+        assertThat(options("--engines=a,b --transports=x,y").cases())
+                .hasToString("[a/x, b/x, a/y, b/y]");
     }
 
     @Test
@@ -38,8 +68,8 @@ class FailoverBenchmarkTest {
         Summary summary = report.summaries().get(0);
         assertThat(summary.rounds()).isEqualTo(2);
         assertThat(summary.slow()).isZero();
-        assertThat(summary.acknowledged())
-                .isEqualTo(report.samples().stream().mapToInt(FailoverSample::acknowledged).sum())
+        assertThat((long) summary.acknowledged())
+                .isEqualTo(report.samples().stream().mapToLong(FailoverSample::acknowledged).sum())
                 .isPositive();
         assertThat(summary.firstServed().p50()).isPositive();
         assertThat(progress).anyMatch(line -> line.startsWith("round 1 of 2: raft/grpc: killed"));
@@ -49,7 +79,7 @@ class FailoverBenchmarkTest {
     void writesThatANodeLacksAreLost() throws IOException, InterruptedException {
         FailoverReport report =
                 run(
-                        new FailoverOptions(List.of("raft"), List.of("grpc"), 1, 1),
+                        options("--engines=raft --rounds=1 --outstanding=1"),
                         new FakeServers().forgetting(0));
 
         assertThat(report.isGood()).isFalse();
@@ -61,8 +91,8 @@ class FailoverBenchmarkTest {
     @Test
     void clustersAreClosedWhenOneFails() {
         FakeServers servers = new FakeServers();
-        FailoverOptions two = new FailoverOptions(List.of("raft", "paxos"), List.of("grpc"), 1, 1);
-        ServerCluster.Factory factory =
+        FailoverOptions two = options("--rounds=1 --outstanding=1");
+        Function<FailoverReport.Case, FakeServers> factory =
                 combination -> {
                     if (combination.engine().equals("paxos")) {
                         throw new IllegalArgumentException("no such cluster");
@@ -70,8 +100,7 @@ class FailoverBenchmarkTest {
                     return servers;
                 };
 
-        assertThatThrownBy(() -> new FailoverBenchmark(two, factory, progress::add).run())
-                .hasMessage("no such cluster");
+        assertThatThrownBy(() -> runAll(two, factory)).hasMessage("no such cluster");
         assertThat(servers.closed).isTrue();
     }
 
@@ -79,11 +108,11 @@ class FailoverBenchmarkTest {
     void clusterThatCannotBeEndedLeavesNoOtherBehind() {
         FakeServers first = new FakeServers().thatCannotEnd();
         FakeServers second = new FakeServers();
-        FailoverOptions two = new FailoverOptions(List.of("raft", "paxos"), List.of("grpc"), 1, 1);
-        ServerCluster.Factory factory =
+        FailoverOptions two = options("--rounds=1 --outstanding=1");
+        Function<FailoverReport.Case, FakeServers> factory =
                 combination -> combination.engine().equals("raft") ? first : second;
 
-        assertThatThrownBy(() -> new FailoverBenchmark(two, factory, progress::add).run())
+        assertThatThrownBy(() -> runAll(two, factory))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("it does not end");
         assertThat(first.closed).isTrue();

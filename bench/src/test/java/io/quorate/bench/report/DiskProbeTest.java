@@ -12,7 +12,7 @@ class DiskProbeTest {
     @TempDir private Path folder;
 
     @Test
-    void tellsATimeAndLeavesNothingBehind() throws IOException {
+    void measuresATimeAndLeavesNothingBehind() throws IOException {
         assertThat(DiskProbe.syncMicros(folder)).isPositive();
         assertThat(folder).isEmptyDirectory();
     }

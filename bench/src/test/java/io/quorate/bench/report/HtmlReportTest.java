@@ -50,7 +50,7 @@ class HtmlReportTest {
     private String written() throws IOException {
         Path file = folder.resolve("out.html");
         Result result = new Result(HOSTILE, 1.5, Double.NaN);
-        HtmlReport.write(file, new HtmlReport.Content("engines", result));
+        HtmlReport.write(file, "engines", result);
         return Files.readString(file);
     }
 }

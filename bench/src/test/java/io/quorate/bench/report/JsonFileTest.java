@@ -47,10 +47,11 @@ class JsonFileTest {
 
     @Test
     void refusesUnwritableFilesBeforeTheRun() {
-        JsonFile.check(folder.resolve("new.json"));
-        assertThatThrownBy(() -> JsonFile.check(folder)).hasMessage(folder + " is a folder");
+        JsonFile.checkWritable(folder.resolve("new.json"));
+        assertThatThrownBy(() -> JsonFile.checkWritable(folder))
+                .hasMessage(folder + " is a folder");
         Path missing = folder.resolve("no").resolve("out.json");
-        assertThatThrownBy(() -> JsonFile.check(missing))
+        assertThatThrownBy(() -> JsonFile.checkWritable(missing))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("there is no folder " + missing.getParent() + " for " + missing);
     }

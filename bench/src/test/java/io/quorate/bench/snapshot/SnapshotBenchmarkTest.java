@@ -21,8 +21,8 @@ class SnapshotBenchmarkTest {
     @ValueSource(strings = {"memory", "rocksdb"})
     void snapshotThatIsTakenDuringWritesMakesAnEmptyStoreEqual(String store) throws Exception {
         SnapshotBenchmark.Result result =
-                new SnapshotBenchmark(store, 8 << 20, directory, Duration.ofSeconds(1), line -> {})
-                        .run();
+                new SnapshotBenchmark(store, 8 << 20, Duration.ofSeconds(1), line -> {})
+                        .run(directory);
 
         assertThat(result.equal()).isTrue();
         assertThat(result.snapshotBytes()).isGreaterThan(8 << 20);

@@ -51,13 +51,12 @@ class RatioTest {
     }
 
     @Test
-    void saysNothingAfterOneRound() {
+    void drawsNoConclusionAfterOneRound() {
         Ratio ratio = Ratio.of(new double[] {300}, new double[] {100}, 0.95);
 
         assertThat(ratio.estimate()).isCloseTo(3, within(1e-9));
         assertThat(ratio.isDifferent()).isFalse();
-        assertThat(ratio.verdict("a", "b"))
-                .isEqualTo("one round says nothing about the difference between a and b");
+        assertThat(ratio.verdict("a", "b")).isEqualTo("one round is too few to compare a and b");
         assertThat(ratio).hasToString("3.00 (?)");
     }
 

@@ -25,23 +25,23 @@ class StudentTTest {
         "0.90, 5, 2.015",
         "0.50, 8, 0.706"
     })
-    void reachesAsFarAsPrintedTablesSay(double inside, int degrees, double reach) {
-        assertThat(StudentT.reach(inside, degrees)).isCloseTo(reach, within(0.0006));
+    void criticalValuesMatchPrintedTables(double inside, int degrees, double reach) {
+        assertThat(StudentT.criticalValue(inside, degrees)).isCloseTo(reach, within(0.0006));
     }
 
     @Test
     void comesCloseToTheNormalDistributionWithManyDegrees() {
-        assertThat(StudentT.reach(0.95, 10_000)).isCloseTo(1.9602, within(0.0001));
+        assertThat(StudentT.criticalValue(0.95, 10_000)).isCloseTo(1.9602, within(0.0001));
     }
 
     @Test
     void refusesSharesWithoutAnInterval() {
-        assertThatThrownBy(() -> StudentT.reach(1, 3))
+        assertThatThrownBy(() -> StudentT.criticalValue(1, 3))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("1.0");
-        assertThatThrownBy(() -> StudentT.reach(0.9, 0))
+        assertThatThrownBy(() -> StudentT.criticalValue(0.9, 0))
                 .isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> StudentT.reach(Double.NaN, 2))
+        assertThatThrownBy(() -> StudentT.criticalValue(Double.NaN, 2))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 }

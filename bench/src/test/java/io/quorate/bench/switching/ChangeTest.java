@@ -2,7 +2,7 @@ package io.quorate.bench.switching;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.bench.failover.Timeline;
+import io.quorate.bench.cluster.Timeline;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -42,7 +42,7 @@ class ChangeTest {
     @Test
     void summaryHasTheMedianAndTheLongest() {
         List<ChangeSample> changes = List.of(seen(1100), seen(), seen(1110));
-        assertThat(SwitchRun.Pauses.of(changes, List.of(new StretchSample("a", 1, 1, 1, 7))))
-                .isEqualTo(new SwitchRun.Pauses(110, 200, 7));
+        assertThat(SwitchReport.Pauses.of(changes, List.of(new StretchSample("a", 1, 1, 1, 7))))
+                .isEqualTo(new SwitchReport.Pauses(110, 200, 7));
     }
 }

@@ -2,8 +2,8 @@ package io.quorate.bench.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.bench.Arguments;
 import io.quorate.bench.transport.TransportReport.Summary;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -14,15 +14,9 @@ class TransportBenchmarkTest {
     void measuresEveryTransportBesideBothBareEchoes() throws Exception {
         List<String> progress = new ArrayList<>();
         TransportOptions options =
-                new TransportOptions(
-                        List.of("grpc", "thrift", "inmemory"),
-                        List.of(4),
-                        64,
-                        16,
-                        Duration.ofMillis(50),
-                        Duration.ZERO,
-                        2,
-                        0.99);
+                Arguments.parse(
+                        new TransportOptions(),
+                        "--batch=4 --size=64 --outstanding=16 --seconds=0.05 --warm-up=0 --rounds=2");
 
         TransportReport report = new TransportBenchmark(options, progress::add).run();
 
@@ -50,9 +44,19 @@ class TransportBenchmarkTest {
                         "thrift, round trip",
                         "inmemory, round trip");
         for (Summary summary : report.summaries()) {
-            boolean bare = TransportBenchmark.BARE.contains(summary.measured().transport());
+            boolean bare = NettyEcho.NAMES.contains(summary.measured().transport());
             assertThat(summary.comparisons()).hasSize(bare ? 0 : 2);
         }
         assertThat(progress).contains("round 1 of 2", "round 2 of 2");
+    }
+
+    @Test
+    void acceptsValuesAtTheBounds() {
+        TransportOptions options =
+                Arguments.parse(
+                        new TransportOptions(),
+                        "--batch=1,4096 --size=4 --outstanding=4096 --rounds=1000");
+        options.check();
+        assertThat(options.rounds).isEqualTo(1_000);
     }
 }

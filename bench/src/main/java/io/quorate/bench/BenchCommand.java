@@ -1,0 +1,61 @@
+package io.quorate.bench;
+
+import io.quorate.bench.command.BenchmarkRun;
+import io.quorate.bench.counter.CounterCommand;
+import io.quorate.bench.engine.EngineBenchmark;
+import io.quorate.bench.engine.EngineOptions;
+import io.quorate.bench.failover.FailoverCommand;
+import io.quorate.bench.server.ServerCommand;
+import io.quorate.bench.snapshot.SnapshotCommand;
+import io.quorate.bench.switching.SwitchCommand;
+import io.quorate.bench.throughput.ClusterReportText;
+import io.quorate.bench.transport.TransportCommand;
+import java.io.IOException;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code quorate bench}: the benchmark of engines, and the parent of the other benchmarks. */
+@Command(
+        name = "bench",
+        description = {
+            "Measures clusters of engines, transports and storages side by side, interleaved over"
+                    + " rounds, and reports which differences are larger than the noise.",
+            "State machines return each command as its result; proposals are made at the leader."
+        },
+        exitCodeList = {"0:measured", "1:an operation or a cluster failed", "2:wrong usage"},
+        footer = {
+            "  quorate bench --engines raft,paxos --outstanding 64,256",
+            "  quorate bench --engines raft --transports inmemory,grpc,thrift --storage memory,wal",
+            "  quorate bench --engines raft,raft --rounds 5     (there should be no difference)",
+            "  quorate bench --engines mock --rates 1000,5000 --json out.json",
+            "  quorate bench --engines raft,paxos --storage wal --processes --report out.html",
+            "  quorate bench server",
+            "  quorate bench transport",
+            "  quorate bench failover",
+            "  quorate bench counter",
+            "  quorate bench switch",
+            "  quorate bench snapshot"
+        },
+        subcommands = {
+            ServerCommand.class,
+            TransportCommand.class,
+            FailoverCommand.class,
+            CounterCommand.class,
+            SwitchCommand.class,
+            SnapshotCommand.class
+        })
+final class BenchCommand implements Callable<Integer> {
+
+    @Mixin private EngineOptions options = new EngineOptions();
+    @Mixin private BenchmarkRun run = new BenchmarkRun();
+
+    @Override
+    public Integer call() throws IOException {
+        return run.call(
+                "engines",
+                options::check,
+                progress -> EngineBenchmark.run(options, progress),
+                ClusterReportText::print);
+    }
+}

@@ -1,0 +1,15 @@
+package io.quorate.bench.cluster;
+
+import java.util.function.LongConsumer;
+
+/** A node whose stored state can be read for an {@link Audit}. */
+public interface AuditedNode extends ClusterNode {
+
+    /** The hash of a node's state at an applied position. */
+    record Digest(long position, String hash) {}
+
+    Digest digest();
+
+    /** Passes the number of each write that this node stores, once for each copy of the write. */
+    void readWrites(LongConsumer consumer);
+}

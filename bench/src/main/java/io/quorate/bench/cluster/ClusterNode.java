@@ -1,0 +1,37 @@
+package io.quorate.bench.cluster;
+
+import io.quorate.api.NodeId;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** A node of a {@link Cluster}: in this JVM, in a child JVM, or run by someone else. */
+public interface ClusterNode {
+
+    NodeId id();
+
+    /** Requests the node's status. The future fails if the node does not respond in time. */
+    CompletableFuture<NodeStatus> status();
+
+    /** The child JVM that runs the node, if there is one. */
+    default Optional<ChildJvm> process() {
+        return Optional.empty();
+    }
+
+    /** Whether someone else runs the node, perhaps on another machine. */
+    default boolean isExternal() {
+        return false;
+    }
+
+    /** Starts the node's child JVM, if it has one. Returns before the node serves. */
+    default void start() throws IOException {
+        if (process().isPresent()) {
+            process().get().start();
+        }
+    }
+
+    /** Kills the node's child JVM, and returns when it has exited. */
+    default void kill() {
+        process().orElseThrow().kill();
+    }
+}

@@ -1,0 +1,21 @@
+package io.quorate.bench.engine;
+
+import io.quorate.api.Bytes;
+import io.quorate.bench.cluster.ClusterNode;
+import io.quorate.bench.load.Outcome;
+import java.util.concurrent.CompletableFuture;
+
+/** A node that runs a bare engine. Thread-safe. The futures of its operations never fail. */
+interface Replica extends ClusterNode {
+
+    /** Proposes a command. Completes when this replica has applied it. */
+    CompletableFuture<Outcome> propose(Bytes command);
+
+    /** Requests a linearizable read. Completes when this replica could serve it. */
+    CompletableFuture<Outcome> read();
+
+    /**
+     * Sends buffered operations. Not needed for one that is begun while an outcome is delivered.
+     */
+    default void flush() {}
+}

@@ -1,0 +1,94 @@
+package io.quorate.bench.load;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** The throughput, cost and latencies of a load during one period of time. */
+public record Measurement(
+        double opsPerSecond, double cpuMicrosPerOp, double syncsPerOp, Outcomes outcomes) {
+
+    private static final int LEAD_IN_DIVISOR = 4;
+    private static final Duration LEAD_IN_MAX = Duration.ofSeconds(1);
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final Duration FIRST_OUTCOME_TIMEOUT = Duration.ofSeconds(30);
+
+    /** Decides whether a measurement stops early. */
+    @FunctionalInterface
+    public interface StopRule {
+
+        StopRule NEVER = (outcomes, elapsedNanos) -> false;
+
+        /** The elapsed time counts from the end of the lead-in, and is negative during it. */
+        boolean isMet(Outcomes outcomes, long elapsedNanos);
+    }
+
+    /** How long a load runs unmeasured before a measurement of this length. */
+    public static Duration leadIn(Duration length) {
+        return Collections.min(List.of(length.dividedBy(LEAD_IN_DIVISOR), LEAD_IN_MAX));
+    }
+
+    /**
+     * Measures a load that has just been started, and stops it.
+     *
+     * @param length how long to measure; extended until at least one operation has succeeded
+     * @throws IllegalStateException if no operation succeeds for a long time
+     */
+    public static Measurement take(Load load, Duration length, StopRule rule)
+            throws InterruptedException {
+        try (load) {
+            Target target = load.target();
+            Outcomes outcomes = load.outcomes();
+            sleep(System.nanoTime() + leadIn(length).toNanos(), 0, outcomes, rule);
+            long cpuBefore = target.cpuNanos();
+            long syncsBefore = target.logSyncs();
+            outcomes.startRecording();
+            long doneBefore = outcomes.done();
+            long begin = System.nanoTime();
+            sleep(begin, length.toNanos(), outcomes, rule);
+            Poll.until(
+                    Collections.min(List.of(FIRST_OUTCOME_TIMEOUT, target.timeout())),
+                    () ->
+                            hasSucceeded(load, doneBefore)
+                                    || rule.isMet(outcomes, System.nanoTime() - begin),
+                    () ->
+                            "no operation succeeded; "
+                                    + outcomes.failureReasons()
+                                    + "; "
+                                    + target.describe());
+            long done = outcomes.done() - doneBefore;
+            double opsPerSecond = done * 1e9 / (System.nanoTime() - begin);
+            double cpuMicros = (target.cpuNanos() - cpuBefore) / 1e3;
+            double syncs = (double) (target.logSyncs() - syncsBefore);
+            // Recording continues, because the operations still in flight may be the slowest.
+            load.stop();
+            return new Measurement(
+                    opsPerSecond,
+                    cpuMicros / Math.max(1, done),
+                    syncs / Math.max(1, done),
+                    outcomes);
+        }
+    }
+
+    /** Sleeps until {@code nanos} after {@code begin}, or until the rule is met. */
+    private static void sleep(long begin, long nanos, Outcomes outcomes, StopRule rule)
+            throws InterruptedException {
+        long elapsed = System.nanoTime() - begin;
+        while (elapsed < nanos && !rule.isMet(outcomes, elapsed)) {
+            TimeUnit.NANOSECONDS.sleep(Math.min(POLL_NANOS, nanos - elapsed));
+            elapsed = System.nanoTime() - begin;
+        }
+    }
+
+    private static boolean hasSucceeded(Load load, long doneBefore) {
+        load.check();
+        return load.outcomes().done() > doneBefore
+                && load.outcomes().latencies().getTotalCount() > 0;
+    }
+
+    /** The latency at a percentile, in microseconds. */
+    public double micros(double percentile) {
+        return outcomes.latencies().getValueAtPercentile(percentile) / 1e3;
+    }
+}

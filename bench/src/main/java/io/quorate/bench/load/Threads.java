@@ -1,0 +1,20 @@
+package io.quorate.bench.load;
+
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
+
+/** Starts the benchmarks' threads. They are daemons, so none keeps the process alive. */
+public final class Threads {
+
+    private Threads() {}
+
+    public static Thread start(String name, Runnable task) {
+        Thread thread =
+                new ThreadFactoryBuilder()
+                        .setDaemon(true)
+                        .setNameFormat(name)
+                        .build()
+                        .newThread(task);
+        thread.start();
+        return thread;
+    }
+}

@@ -1,0 +1,34 @@
+package io.quorate.bench.load;
+
+import io.quorate.bench.stats.Plateau;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The warm-up of a target: how long it took, and whether the throughput had become flat by then.
+ */
+public record WarmUp(long millis, boolean flat) {
+
+    private static final long READING_MILLIS = 250;
+
+    /**
+     * Lets a load run until its throughput is flat or the timeout has passed, and stops the load.
+     *
+     * @param window how many readings of 250 ms are compared with the same number before them
+     */
+    public static WarmUp run(Load load, int window, Duration timeout) throws InterruptedException {
+        Plateau plateau = new Plateau(window);
+        long begin = System.nanoTime();
+        try (load) {
+            while (!plateau.isReached() && System.nanoTime() - begin < timeout.toNanos()) {
+                long done = load.outcomes().done();
+                long from = System.nanoTime();
+                TimeUnit.MILLISECONDS.sleep(READING_MILLIS);
+                plateau.add((double) (load.outcomes().done() - done) / (System.nanoTime() - from));
+            }
+            load.stop();
+        }
+        return new WarmUp(
+                TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin), plateau.isReached());
+    }
+}

@@ -1,0 +1,223 @@
+package io.quorate.bench.server;
+
+import com.google.common.io.Closer;
+import io.quorate.api.Bytes;
+import io.quorate.api.NodeId;
+import io.quorate.api.ReadMode;
+import io.quorate.bench.cluster.Cluster;
+import io.quorate.bench.cluster.ClusterNode;
+import io.quorate.bench.cluster.NodeStatus;
+import io.quorate.bench.report.Machine;
+import io.quorate.bench.throughput.ClusterReport;
+import io.quorate.cli.cluster.NodeReplies;
+import io.quorate.cli.command.CommandRunner;
+import io.quorate.cli.command.Endpoints;
+import io.quorate.cli.command.Failure;
+import io.quorate.cli.command.TypedName;
+import io.quorate.kv.KvOperation;
+import io.quorate.kv.client.KvClient;
+import io.quorate.kv.client.KvClientConfig;
+import io.quorate.kv.client.KvSession;
+import io.quorate.kv.v1.LinkStatus;
+import io.quorate.kv.v1.StatusReply;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+
+/**
+ * Measures a cluster that is already running and may have other clients. The benchmark writes only
+ * to a column family of its own, which it drops in the end.
+ */
+final class RunningCluster {
+
+    private static final String COLUMN_FAMILY_PREFIX = "bench-";
+    private static final int PINGS = 20;
+
+    /** The timeout of status requests and of the clean-up; short, because Ctrl-C waits for them. */
+    private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(4);
+
+    private record ExternalNode(NodeId id, KvClient client) implements ClusterNode {
+        @Override
+        public CompletableFuture<NodeStatus> status() {
+            return client.status(false).thenApply(NodeStatus::of);
+        }
+
+        @Override
+        public boolean isExternal() {
+            return true;
+        }
+    }
+
+    private final KvClientConfig config;
+    private final KvClientConfig shortConfig;
+    private final String clusterOptions;
+    private final ServerOptions options;
+    private final Consumer<String> progress;
+    private final String columnFamily =
+            COLUMN_FAMILY_PREFIX + Long.toString(System.currentTimeMillis(), Character.MAX_RADIX);
+    private final List<ClusterReport.Conclusion> conclusions = new ArrayList<>();
+
+    /** {@code clusterOptions} names this cluster in the commands that messages suggest. */
+    RunningCluster(
+            KvClientConfig config,
+            String clusterOptions,
+            ServerOptions options,
+            Consumer<String> progress) {
+        this.config = config;
+        this.shortConfig =
+                new KvClientConfig(
+                        config.endpoints(),
+                        Collections.min(List.of(config.timeout(), SHORT_TIMEOUT)),
+                        config.followLeader(),
+                        config.protocol(),
+                        config.security());
+        this.clusterOptions = clusterOptions;
+        this.options = options;
+        this.progress = progress;
+    }
+
+    /**
+     * Runs the benchmark; call it once.
+     *
+     * @throws KvClientException if no node responds
+     * @throws IllegalStateException if no node takes part in the cluster
+     */
+    ClusterReport measure() throws IOException, InterruptedException {
+        Map<String, StatusReply> nodes = findNodes();
+        StatusReply any =
+                nodes.values().stream()
+                        .max(Comparator.comparing(StatusReply::getLeading))
+                        .orElseThrow();
+        if (any.getEngine().isEmpty()) {
+            // A standalone node has neither an engine nor a transport.
+            options.setParts(any.getMode(), "none", any.getStore(), 1);
+        } else {
+            options.setParts(any.getEngine(), any.getTransport(), any.getStore(), nodes.size());
+        }
+        Machine machine = Machine.now();
+        RisingLoad load;
+        try (Closer closer = Closer.create()) {
+            KvClient client = connect(config, closer);
+            KvClient cleaner = connect(shortConfig, closer);
+            closer.register(() -> dropColumnFamily(cleaner));
+            createColumnFamily(client);
+            // Measured before the load, which slows everything down.
+            double networkMicros = (pingNanos(client) + quorumRoundTripNanos(any)) / 1e3;
+            KeyValueTargets targets =
+                    new KeyValueTargets(
+                            cluster(nodes.keySet(), closer),
+                            config,
+                            columnFamily,
+                            options.keys,
+                            closer);
+            load = new RisingLoad(options, targets::prepare, progress);
+            conclusions.addAll(
+                    new Verdict(load.run(), nodes.size(), networkMicros, options.latencyMax)
+                            .conclusions());
+        }
+        return ClusterReport.of(
+                machine, null, options, List.of(), load.samples(), load.breakdowns(), conclusions);
+    }
+
+    /** The statuses of the nodes that respond, by address. */
+    private Map<String, StatusReply> findNodes() {
+        NodeReplies found = NodeReplies.ask(config, false);
+        if (found.replies().isEmpty()) {
+            throw Failure.nobodyAnswers();
+        }
+        if (!found.isAnyUp()) {
+            throw new IllegalStateException(
+                    TypedName.in("no node takes part: see 'quorate status" + clusterOptions + "'"));
+        }
+        return found.replies();
+    }
+
+    private Cluster<ExternalNode> cluster(Set<String> addresses, Closer closer) {
+        List<ExternalNode> nodes = new ArrayList<>();
+        for (String address : addresses) {
+            KvClient client = connect(shortConfig.onlyAt(address), closer);
+            nodes.add(new ExternalNode(NodeId.of(nodes.size() + 1), client));
+        }
+        return new Cluster<>("the running cluster", nodes, config.timeout());
+    }
+
+    private static KvClient connect(KvClientConfig config, Closer closer) {
+        KvClient client = Endpoints.create(config);
+        closer.register(client::close);
+        return client;
+    }
+
+    private void createColumnFamily(KvClient client) {
+        for (String name : client.columnFamilies(ReadMode.LINEARIZABLE).join()) {
+            if (name.startsWith(COLUMN_FAMILY_PREFIX)) {
+                progress.accept(
+                        "another benchmark runs, or was killed and has left its data: "
+                                + removalHint(name));
+            }
+        }
+        // Printed before anything is created, since the process may be killed at any time.
+        progress.accept(
+                "writes to the column family "
+                        + columnFamily
+                        + ", and removes it in the end; if that fails, "
+                        + removalHint(columnFamily));
+        writeOnce(client, new KvOperation.CreateColumnFamily(columnFamily));
+    }
+
+    private void dropColumnFamily(KvClient client) {
+        try {
+            if (client.columnFamilies(ReadMode.LINEARIZABLE).join().contains(columnFamily)) {
+                writeOnce(client, new KvOperation.DropColumnFamily(columnFamily));
+            }
+        } catch (CompletionException e) {
+            String message =
+                    String.format(
+                            "the column family %s may still be there, %s: %s",
+                            columnFamily, removalHint(columnFamily), CommandRunner.message(e));
+            progress.accept(message);
+            conclusions.add(new ClusterReport.Conclusion(false, message));
+        }
+    }
+
+    private String removalHint(String name) {
+        return TypedName.in("'quorate kv drop-cf " + name + clusterOptions + "' removes it");
+    }
+
+    /** Writes in a session, so that a retry after an unknown outcome is applied only once. */
+    private static void writeOnce(KvClient client, KvOperation operation) {
+        try (KvSession session = client.session()) {
+            session.write(operation).join();
+        }
+    }
+
+    /** The shortest round trip from this process to a node. */
+    private static long pingNanos(KvClient client) {
+        long shortest = Long.MAX_VALUE;
+        for (int i = 0; i < PINGS; i++) {
+            long begin = System.nanoTime();
+            client.ping(Bytes.EMPTY).join();
+            shortest = Math.min(shortest, System.nanoTime() - begin);
+        }
+        return shortest;
+    }
+
+    /** The round trip from the leader to a majority; 0 if this node is not a leader with peers. */
+    private static long quorumRoundTripNanos(StatusReply node) {
+        long[] roundTrips =
+                node.getLinksList().stream()
+                        .mapToLong(LinkStatus::getRoundTripNanos)
+                        .sorted()
+                        .toArray();
+        return node.getLeading() && roundTrips.length > 0
+                ? roundTrips[(roundTrips.length - 1) / 2]
+                : 0;
+    }
+}

@@ -1,0 +1,131 @@
+package io.quorate.bench.server;
+
+import com.google.common.io.Closer;
+import io.quorate.bench.cluster.Cluster;
+import io.quorate.bench.cluster.ServerCluster;
+import io.quorate.bench.cluster.ServerNode;
+import io.quorate.bench.command.BenchmarkRun;
+import io.quorate.bench.command.Checks;
+import io.quorate.bench.throughput.ClusterBenchmark;
+import io.quorate.bench.throughput.ClusterReport;
+import io.quorate.bench.throughput.ClusterReportText;
+import io.quorate.bench.throughput.Combination;
+import io.quorate.cli.command.Endpoints;
+import io.quorate.cli.local.LocalClusterConfig;
+import io.quorate.kv.KvStore;
+import io.quorate.kv.client.KvClient;
+import io.quorate.kv.client.KvClientConfig;
+import io.quorate.kv.protocol.KvProtocol;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code quorate bench server}. */
+@Command(
+        name = "server",
+        description = {
+            "Measures what clients of the key-value server get: puts, gets, both mixed, and"
+                    + " transactions of a get and a put.",
+            "Starts clusters of server processes on this machine and compares them, or measures"
+                    + " the running cluster that --endpoints or --dir names (variables are"
+                    + " ignored), and reports its capacity and its bottleneck. There it writes to a"
+                    + " column family of its own, removes it in the end, begins with one operation"
+                    + " at a time, and raises the load only while the cluster keeps up."
+        },
+        exitCodeList = {
+            "0:measured",
+            "1:an operation or a cluster failed, or a running one did not keep up with --rates",
+            "2:wrong usage",
+            "6:the running cluster did not answer"
+        },
+        footer = {
+            "  quorate bench server",
+            "  quorate bench server --engines raft,paxos --stores rocksdb,memory --report out.html",
+            "  quorate bench server --operations put --sizes 100,10000 --connections 1,50",
+            "  quorate bench server --operations mixed --keys 2000000 --distribution zipfian",
+            "  quorate bench server --endpoints db1:50051,db2:50051,db3:50051",
+            "  quorate bench server --dir my-cluster --operations put --rates 1000 --within 20"
+        })
+public final class ServerCommand implements Callable<Integer>, Endpoints.AskedByNameOnly {
+
+    /** The options that do not apply to a running cluster. */
+    private static final List<String> OWN_CLUSTER_OPTIONS =
+            List.of(
+                    "--engines",
+                    "--transports",
+                    "--stores",
+                    "--nodes",
+                    "--rounds",
+                    "--warm-up",
+                    "--confidence",
+                    "--data");
+
+    @Mixin private ServerOptions options = new ServerOptions();
+    @Mixin private Endpoints endpoints = new Endpoints();
+    @Mixin private BenchmarkRun run = new BenchmarkRun();
+
+    @Override
+    public Integer call() throws IOException {
+        return run.call("engines", this::check, this::measure, ClusterReportText::print);
+    }
+
+    private void check() {
+        if (!endpoints.nameCluster()) {
+            options.check(List.of());
+            KvProtocol.all().named(endpoints.protocol());
+            // Throws if --timeout is invalid.
+            endpoints.timeout();
+            return;
+        }
+        for (String option : OWN_CLUSTER_OPTIONS) {
+            Checks.require(
+                    !run.isGiven(option),
+                    option + " is for a cluster that this command starts, not for a running one");
+        }
+        options.check(endpoints.config().endpoints());
+    }
+
+    private ClusterReport measure(Consumer<String> progress)
+            throws IOException, InterruptedException {
+        options.describeKeys(progress);
+        if (!endpoints.nameCluster()) {
+            return new ClusterBenchmark(options, this::start, progress).run();
+        }
+        KvClientConfig config = endpoints.config();
+        try (KvClient client = Endpoints.create(config)) {
+            endpoints.requireSameCluster(client);
+        }
+        return new RunningCluster(config, endpoints.again(), options, progress).measure();
+    }
+
+    private ClusterBenchmark.Subject start(Combination parts, Closer closer)
+            throws IOException, InterruptedException {
+        LocalClusterConfig local =
+                new LocalClusterConfig(
+                        "bench",
+                        parts.engine(),
+                        parts.transport(),
+                        "wal",
+                        parts.storage(),
+                        options.nodes);
+        ServerCluster servers = new ServerCluster(local, options.directory(), closer);
+        Cluster<ServerNode> cluster = servers.cluster();
+        cluster.start();
+        if (!servers.write(0).join().isDone()) {
+            throw new IllegalStateException("the cluster does not serve: " + cluster.describe());
+        }
+        KvClientConfig config = servers.clientConfig(endpoints.protocol(), endpoints.timeout());
+        return new ClusterBenchmark.Subject(
+                cluster,
+                new KeyValueTargets(
+                                cluster,
+                                config,
+                                KvStore.DEFAULT_COLUMN_FAMILY,
+                                options.keys,
+                                closer)
+                        ::prepare);
+    }
+}

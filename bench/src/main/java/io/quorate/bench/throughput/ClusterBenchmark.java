@@ -1,0 +1,178 @@
+package io.quorate.bench.throughput;
+
+import com.google.common.io.Closer;
+import io.quorate.api.ConsensusException;
+import io.quorate.bench.cluster.Cluster;
+import io.quorate.bench.load.Measurement;
+import io.quorate.bench.load.Target;
+import io.quorate.bench.load.WarmUp;
+import io.quorate.bench.report.DiskProbe;
+import io.quorate.bench.report.Machine;
+import io.quorate.bench.stats.Interleaving;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Measures combinations of parts side by side, each as a separate cluster.
+ *
+ * <p>If the clusters run in this JVM, each combination first runs once to warm the JVM up. Then
+ * every round starts each combination twice, the second time in reverse order, warms it up, and
+ * measures each workload once. So a lucky start or a slow minute of the machine shows up as
+ * variance between starts, and not as a difference between combinations.
+ */
+public final class ClusterBenchmark {
+
+    /** The warm-up window of a JVM that is already warm: one second. */
+    private static final int WARM_JVM_WINDOW = 4;
+
+    /** A new JVM speeds up slowly and for a long time, so it needs a longer window. */
+    private static final int NEW_JVM_WINDOW = 12;
+
+    private static final double ESTIMATED_START_SECONDS = 1;
+
+    /** A started cluster, and the function that prepares it as the target of a workload. */
+    public record Subject(Cluster<?> cluster, Function<Workload, Target> targets) {}
+
+    /** Starts the clusters to be measured. */
+    public interface Starter {
+        /**
+         * Starts a cluster, and registers its clean-up with the closer.
+         *
+         * @throws IllegalStateException if the cluster does not serve in time
+         */
+        Subject start(Combination combination, Closer closer)
+                throws IOException, InterruptedException;
+    }
+
+    private final ClusterOptions options;
+    private final Starter starter;
+    private final Consumer<String> progress;
+    private final List<ClusterReport.ClusterWarmUp> warmUps = new ArrayList<>();
+    private final List<Sample> samples = new ArrayList<>();
+    private final List<ClusterReport.Breakdown> breakdowns = new ArrayList<>();
+
+    public ClusterBenchmark(ClusterOptions options, Starter starter, Consumer<String> progress) {
+        this.options = options;
+        this.starter = starter;
+        this.progress = progress;
+    }
+
+    /**
+     * Runs the benchmark; call it once. A combination that elects no leader or decides nothing is
+     * skipped from then on, and is reported as a breakdown.
+     */
+    public ClusterReport run() throws IOException, InterruptedException {
+        Machine machine = Machine.now(progress);
+        progress.accept(estimate());
+        Double sync = options.isDurable() ? DiskProbe.syncMicros(options.directory()) : null;
+        if (options.isInProcess()) {
+            for (Combination combination : options.combinations()) {
+                measure(combination, 0, 1, List.of());
+            }
+        }
+        for (int round = 1; round <= options.rounds(); round++) {
+            List<Combination> order =
+                    new ArrayList<>(Interleaving.of(options.combinations(), round));
+            for (int start = 1; start <= startsPerRound(); start++) {
+                for (Combination combination : order) {
+                    measure(combination, round, start, Interleaving.of(options.workloads(), round));
+                }
+                // A drift of the machine over time then affects all combinations equally.
+                Collections.reverse(order);
+            }
+        }
+        return ClusterReport.of(machine, sync, options, warmUps, samples, breakdowns, List.of());
+    }
+
+    /** A run of a single round is only a quick check, so it starts each cluster once. */
+    private int startsPerRound() {
+        return options.rounds() == 1 ? 1 : 2;
+    }
+
+    /** The amount of work and the time that it will take, in words. */
+    private String estimate() {
+        int combinations = options.combinations().size();
+        int workloads = options.workloads().size();
+        int starts = combinations * options.rounds() * startsPerRound();
+        int allStarts = starts + (options.isInProcess() ? combinations : 0);
+        Duration measurement = options.stretch().plus(Measurement.leadIn(options.stretch()));
+        return String.format(
+                Locale.ROOT,
+                "combinations: %d, workloads: %d, rounds: %d; %.0f s of measurements, and at most"
+                        + " %.0f s of warm-up",
+                combinations,
+                workloads,
+                options.rounds(),
+                measurement.toMillis() / 1e3 * starts * workloads,
+                allStarts * (ESTIMATED_START_SECONDS + options.warmUpMax().toMillis() / 1e3));
+    }
+
+    private void measure(Combination combination, int round, int start, List<Workload> workloads)
+            throws IOException, InterruptedException {
+        if (breakdowns.stream().anyMatch(each -> each.combination().equals(combination))) {
+            return;
+        }
+        if (options.isInProcess()) {
+            // The garbage of the previous cluster must not slow this one down.
+            System.gc();
+        }
+        try (Closer closer = Closer.create()) {
+            Subject subject = starter.start(combination, closer);
+            progress.accept(heading(combination, round, subject.cluster().pids()));
+            warmUp(subject, combination, round);
+            for (Workload workload : workloads) {
+                Measurement measurement =
+                        Measurement.take(
+                                workload.start(subject.targets()),
+                                options.stretch(),
+                                Measurement.StopRule.NEVER);
+                Sample sample =
+                        Sample.of(
+                                new Sample.Case(combination, workload), round, start, measurement);
+                samples.add(sample);
+                progress.accept("  " + sample.describe());
+            }
+        } catch (IllegalStateException | ConsensusException e) {
+            if (Thread.interrupted()) {
+                // The signal that interrupts this process may have killed the nodes too.
+                throw new InterruptedException();
+            }
+            String reason = String.valueOf(e.getMessage());
+            progress.accept(combination + " is skipped from here on: " + reason);
+            breakdowns.add(new ClusterReport.Breakdown(combination, round, reason));
+        }
+    }
+
+    private String heading(Combination combination, int round, List<Long> pids) {
+        String phase =
+                round == 0 ? "warming up " : "round " + round + " of " + options.rounds() + ": ";
+        String processes = pids.stream().map(String::valueOf).collect(Collectors.joining(", "));
+        return phase + combination + (pids.isEmpty() ? "" : " in processes " + processes);
+    }
+
+    private void warmUp(Subject subject, Combination combination, int round)
+            throws InterruptedException {
+        Duration timeout = options.warmUpMax().dividedBy(options.warmUps().size());
+        int window = options.isInProcess() ? WARM_JVM_WINDOW : NEW_JVM_WINDOW;
+        for (Workload workload : options.warmUps()) {
+            WarmUp warmUp = WarmUp.run(workload.start(subject.targets()), window, timeout);
+            if (!warmUp.flat()) {
+                progress.accept(
+                        new Sample.Case(combination, workload)
+                                + ": its rate was NOT flat after "
+                                + warmUp.millis()
+                                + " ms");
+            }
+            warmUps.add(
+                    new ClusterReport.ClusterWarmUp(
+                            combination, round, warmUp.millis(), warmUp.flat()));
+        }
+    }
+}

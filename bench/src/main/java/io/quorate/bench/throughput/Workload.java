@@ -1,0 +1,75 @@
+package io.quorate.bench.throughput;
+
+import io.quorate.bench.load.Load;
+import io.quorate.bench.load.Target;
+import java.util.function.Function;
+
+/**
+ * The kind and intensity of the operations of a load on a cluster.
+ *
+ * @param size the bytes of a command or value
+ * @param outstanding the number of operations in flight in a closed loop; 0 in an open loop
+ * @param perSecond the rate of an open loop; 0 in a closed loop
+ * @param readPercent the percentage of operations that are linearizable reads
+ * @param transactions whether each write is a transaction that reads a key and writes it; only for
+ *     key-value servers
+ * @param connections the number of client connections that share the operations
+ */
+public record Workload(
+        int size,
+        int outstanding,
+        int perSecond,
+        int readPercent,
+        boolean transactions,
+        int connections) {
+
+    public static Workload closed(int size, int outstanding) {
+        return new Workload(size, outstanding, 0, 0, false, 1);
+    }
+
+    public static Workload open(int size, int perSecond) {
+        return new Workload(size, 0, perSecond, 0, false, 1);
+    }
+
+    public Workload {
+        if ((outstanding > 0) == (perSecond > 0)) {
+            throw new IllegalArgumentException("a workload is closed or open");
+        }
+        if (readPercent < 0 || readPercent > 100) {
+            throw new IllegalArgumentException(readPercent + " is not a percentage");
+        }
+    }
+
+    public Workload withReads(int percent) {
+        return new Workload(size, outstanding, perSecond, percent, transactions, connections);
+    }
+
+    public Workload withTransactions() {
+        return new Workload(size, outstanding, perSecond, readPercent, true, connections);
+    }
+
+    public Workload over(int number) {
+        return new Workload(size, outstanding, perSecond, readPercent, transactions, number);
+    }
+
+    /** Prepares a target for this workload, and starts the load on it. */
+    public Load start(Function<Workload, Target> targets) {
+        Target target = targets.apply(this);
+        return isClosed() ? Load.closed(target, outstanding) : Load.open(target, perSecond);
+    }
+
+    public boolean isClosed() {
+        return outstanding > 0;
+    }
+
+    @Override
+    public String toString() {
+        String load = isClosed() ? outstanding + " outstanding" : perSecond + "/s";
+        return size
+                + " B, "
+                + load
+                + (connections == 1 ? "" : " over " + connections + " connections")
+                + (readPercent == 0 ? "" : ", " + readPercent + " % reads")
+                + (transactions ? ", transactions" : "");
+    }
+}

@@ -1,0 +1,47 @@
+package io.quorate.bench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.quorate.cli.Cli;
+import io.quorate.server.browser.Browser;
+import io.quorate.server.browser.Tab;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The page of {@code bench --report} in a real browser. */
+@Timeout(60)
+class ReportPageTest {
+
+    @TempDir private Path folder;
+
+    @Test
+    void pageShowsItsAnswerFirstAndFitsAPhone() throws Exception {
+        assumeTrue(Browser.program().isPresent(), Browser.MISSING);
+        Path file = folder.resolve("out.html");
+        Cli bench =
+                Cli.run(
+                        "bench",
+                        "--engines=mock,mock",
+                        "--nodes=1",
+                        "--outstanding=4",
+                        "--seconds=0.1",
+                        "--warm-up=0",
+                        "--rounds=2",
+                        "--report=" + file);
+        assertThat(bench.exit()).as(bench.err()).isZero();
+        try (Browser browser = Browser.start(Files.createDirectory(folder.resolve("browser")));
+                Tab page = browser.open(file.toUri().toString())) {
+            page.await("document.body.dataset.shown === 'true'");
+            assertThat(page.value("document.querySelector('h2').textContent"))
+                    .isEqualTo("At a glance");
+            assertThat(page.value("document.querySelectorAll('.interval').length")).isEqualTo("1");
+            page.show(390, 800, false);
+            assertThat(page.value("document.documentElement.scrollWidth")).isEqualTo("390");
+            assertThat(page.problems()).isEmpty();
+        }
+    }
+}

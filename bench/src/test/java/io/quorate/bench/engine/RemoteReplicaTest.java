@@ -1,0 +1,69 @@
+package io.quorate.bench.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.common.io.Closer;
+import io.quorate.api.Bytes;
+import io.quorate.api.NodeId;
+import io.quorate.bench.cluster.Cluster;
+import io.quorate.bench.load.Outcome;
+import io.quorate.bench.throughput.Combination;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(120)
+class RemoteReplicaTest {
+
+    @TempDir private Path folder;
+
+    private Cluster<Replica> cluster(String engine, Closer closer) throws IOException {
+        ReplicaConfig config =
+                ReplicaConfig.of(new Combination(engine, "grpc", "memory", 1), folder, 1);
+        return new Cluster<>(
+                "test",
+                List.of(new RemoteReplica(config, NodeId.of(1), closer)),
+                Duration.ofSeconds(60));
+    }
+
+    @Test
+    void servesManyOperationsAtOnceAndFailsThemWhenItIsKilled() throws Exception {
+        try (Closer closer = Closer.create()) {
+            Cluster<Replica> cluster = cluster("mock", closer);
+            cluster.start();
+            Replica node = cluster.awaitLeader();
+            List<CompletableFuture<Outcome>> begun = new ArrayList<>();
+            for (int i = 0; i < 1_000; i++) {
+                begun.add(i % 10 == 0 ? node.read() : node.propose(Bytes.utf8("command " + i)));
+            }
+            node.flush();
+            begun.forEach(each -> assertThat(each.join()).isEqualTo(Outcome.DONE));
+            assertThat(node.process().orElseThrow().cpuNanos()).isPositive();
+
+            node.kill();
+            CompletableFuture<Outcome> late = node.propose(Bytes.utf8("too late"));
+            node.flush();
+            assertThat(late.join()).isEqualTo(Outcome.unknown("node 1 has disconnected"));
+            assertThat(node.status()).failsWithin(Duration.ofSeconds(20));
+            assertThat(cluster.status(node)).isEmpty();
+        }
+    }
+
+    @Test
+    void processThatCannotServeReportsWhy() throws Exception {
+        try (Closer closer = Closer.create()) {
+            assertThatThrownBy(cluster("none", closer)::start)
+                    .isInstanceOf(IllegalStateException.class)
+                    .hasMessageContaining(
+                            "the process of node 1 has exited with 1; its last output")
+                    .hasMessageContaining("none");
+        }
+    }
+}
