@@ -28,6 +28,11 @@
       <groupId>io.quorate</groupId>
       <artifactId>bench</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>simulation</artifactId>
+      <version>${revision}</version>
+    </dependency>
   </dependencies>
 
   <build>
@@ -36,7 +41,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <!-- The licences and notices that libraries bring along. -->
+            <!-- The licences and notices from the jars of the libraries. -->
             <id>licenses</id>
             <phase>prepare-package</phase>
             <goals>
