@@ -59,7 +59,7 @@ public class ApplyBench {
 
     @Setup
     public void open() throws IOException {
-        directory = TemporaryFolder.make();
+        directory = TemporaryFolder.create();
         value = Bytes.wrap(new byte[size]);
         KvStoreProvider provider = KvStoreProvider.all().named(store);
         opened =
@@ -68,7 +68,7 @@ public class ApplyBench {
                                 directory, KvLimits.DEFAULT, false, Settings.defaults(provider)));
     }
 
-    /** A batch of puts. */
+    /** One operation applies one batch of puts. */
     @Benchmark
     public List<KvOutcome> put() {
         List<PositionedOperation> puts = new ArrayList<>(batch);

@@ -14,7 +14,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** The message by which a leader replicates a batch of commands, to bytes and back. */
+/** Encodes and decodes the message with which a leader replicates a batch of commands. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -40,13 +40,11 @@ public class CodecBench {
         measured = CodecCase.of(Engines.named(engine), batch, Bytes.wrap(new byte[size]));
     }
 
-    /** To bytes. */
     @Benchmark
     public Bytes encode() {
         return measured.encode();
     }
 
-    /** From bytes. */
     @Benchmark
     public Object decode() {
         return measured.decode();

@@ -6,11 +6,8 @@ import io.quorate.runtime.MessageCodec;
 import java.util.Objects;
 
 /**
- * A message of an engine.
+ * One message of an engine, decoded and encoded, with the engine's codec.
  *
- * @param codec reads and writes it
- * @param message as an object
- * @param encoded as bytes
  * @param <M> the engine's messages
  */
 record CodecCase<M>(MessageCodec<M> codec, M message, Bytes encoded) {

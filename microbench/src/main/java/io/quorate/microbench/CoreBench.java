@@ -14,7 +14,9 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** From proposals at the leader to their decision there: all steps of all three cores. */
+/**
+ * Measures all steps of three cores, from proposals at the leader until the leader decides them.
+ */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
@@ -42,7 +44,7 @@ public class CoreBench {
         trio = new CoreTrio<>(Engines.named(engine));
     }
 
-    /** A batch of commands. */
+    /** One operation decides one batch of commands. */
     @Benchmark
     public long decide() {
         return trio.decide(batch, command);

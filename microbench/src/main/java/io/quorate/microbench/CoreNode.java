@@ -17,11 +17,11 @@ import java.util.function.Consumer;
 /**
  * One core with a log in memory, and no state machine.
  *
- * @param <M> its messages
+ * @param <M> the type of the engine's messages
  */
 final class CoreNode<M> implements Effects<M> {
 
-    /** Takes messages that leave. */
+    /** Receives the messages that the core sends. */
     interface Network<M> {
         void send(NodeId from, NodeId to, M message);
     }
@@ -35,7 +35,7 @@ final class CoreNode<M> implements Effects<M> {
     private final List<Outgoing<M>> leaving = new ArrayList<>();
     private final List<Outgoing<M>> leavingWhenDurable = new ArrayList<>();
     private final List<Bytes> log = new ArrayList<>();
-    private Consumer<M> told = message -> {};
+    private Consumer<M> messageListener = message -> {};
     private long firstLsn = 1;
     private long durableLsn;
     private long decided;
@@ -65,13 +65,13 @@ final class CoreNode<M> implements Effects<M> {
         return commandsDecided;
     }
 
-    /** The listener for every message that arrives. */
+    /** Sets the listener that is called with every incoming message. */
     void tell(Consumer<M> listener) {
-        told = listener;
+        messageListener = listener;
     }
 
     void arrives(NodeId from, M message) {
-        told.accept(message);
+        messageListener.accept(message);
         inbox.add(new Input.Received<>(from, message));
     }
 
@@ -79,7 +79,10 @@ final class CoreNode<M> implements Effects<M> {
         inbox.add(input);
     }
 
-    /** Takes all waiting inputs as a batch, and carries out the effects. False if none waited. */
+    /**
+     * Processes all pending inputs as one batch, and carries out the effects. False if there were
+     * none.
+     */
     boolean run() {
         long decidedBefore = decided;
         boolean busy = !inbox.isEmpty();

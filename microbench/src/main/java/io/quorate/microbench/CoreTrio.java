@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Three cores of an engine in this thread: messages arrive, and records are durable, as soon as the
- * step that made them is over. So only the cost of the protocol itself is measured.
+ * Three cores of an engine in this thread: messages are delivered, and records count as durable, as
+ * soon as the step that produced them ends. So only the cost of the protocol itself is measured.
  *
  * @param <M> the engine's messages
  */
@@ -24,7 +24,7 @@ final class CoreTrio<M> {
     private final CoreNode<M> leader;
     private long ids;
 
-    /** Makes the cores, and lets the first one lead. */
+    /** Creates the cores, and has the first one elected. */
     CoreTrio(Parts<M> parts) {
         List<Member> members = new ArrayList<>();
         for (int i = 1; i <= 3; i++) {
@@ -64,7 +64,7 @@ final class CoreTrio<M> {
         throw new IllegalStateException("nobody leads");
     }
 
-    /** Delivers all messages until nothing more happens without a tick. */
+    /** Delivers all messages until the cores are idle and only a tick would advance them. */
     private void settle() {
         boolean busy = true;
         while (busy) {
@@ -78,7 +78,7 @@ final class CoreTrio<M> {
     /**
      * Proposes a number of commands at the leader, and returns when it has decided all.
      *
-     * @return the newest decided position
+     * @return the highest decided position
      */
     long decide(int count, Bytes command) {
         long wanted = leader.commandsDecided() + count;
@@ -94,7 +94,7 @@ final class CoreTrio<M> {
         return leader.decided();
     }
 
-    /** The largest message that the second node got while these commands were decided. */
+    /** The largest message that the second node received while these commands were decided. */
     M largestMessage(int count, Bytes command, Parts<M> parts) {
         List<M> seen = new ArrayList<>();
         nodes.get(1).tell(seen::add);

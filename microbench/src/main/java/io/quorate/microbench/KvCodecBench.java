@@ -19,7 +19,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** A write of one key, to the bytes of a command and back. */
+/** Encodes and decodes the command that writes one key. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -50,13 +50,11 @@ public class KvCodecBench {
         encoded = KvCommandCodec.encode(command);
     }
 
-    /** To bytes. */
     @Benchmark
     public Bytes encode() {
         return KvCommandCodec.encode(command);
     }
 
-    /** From bytes. */
     @Benchmark
     public KvCommand decode() {
         return KvCommandCodec.decode(encoded);

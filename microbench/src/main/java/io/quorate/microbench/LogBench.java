@@ -39,7 +39,7 @@ import org.openjdk.jmh.annotations.Warmup;
 @Measurement(iterations = 5, time = 1)
 public class LogBench {
 
-    /** How much may be on its way to the disk when no batch is awaited by itself: 16 MiB. */
+    /** The limit of unsynced data when batches are appended without waiting: 16 MiB. */
     private static final long UNSYNCED_BYTES_MAX = 16 << 20;
 
     /** The log releases older records beyond this size, so that it stays small. */
@@ -89,7 +89,7 @@ public class LogBench {
 
     @Setup
     public void open() throws IOException {
-        directory = TemporaryFolder.make();
+        directory = TemporaryFolder.create();
         records = Collections.nCopies(batch, Bytes.wrap(new byte[size]));
         StorageProvider provider = Providers.storages().named(storage);
         Storage used =
@@ -120,7 +120,7 @@ public class LogBench {
         return appendWith(0);
     }
 
-    /** Appends a batch; syncs go on concurrently. */
+    /** Appends a batch; syncs run concurrently. */
     @Benchmark
     public long append() throws InterruptedException {
         return appendWith(UNSYNCED_BYTES_MAX / size);

@@ -35,7 +35,7 @@ import org.openjdk.jmh.annotations.Warmup;
 
 /**
  * Applies decided puts to the replicated state of the key-value server, with versions and history:
- * what each replica does for a write beside the engine's own work.
+ * the work that each replica does for a write in addition to the engine's.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
@@ -48,7 +48,7 @@ public class StateBench {
     /** How many keys are written again and again. */
     private static final int KEYS = 10_000;
 
-    /** Mixes the order of keys: an odd factor loses none. */
+    /** Scatters the keys. Multiplying by an odd number maps distinct numbers to distinct keys. */
     private static final long SCATTER = 0x9E3779B97F4A7C15L;
 
     @Param({"memory", "rocksdb"})
@@ -58,7 +58,7 @@ public class StateBench {
     @Param({"1", "64", "1024"})
     private int batch = 1;
 
-    /** Whether each put makes a new key, or replaces a value. */
+    /** Whether each put creates a new key, or replaces a value. */
     @Param({"new", "overwrite"})
     private String keys = "new";
 
@@ -73,7 +73,7 @@ public class StateBench {
 
     @Setup
     public void open() throws IOException {
-        directory = TemporaryFolder.make();
+        directory = TemporaryFolder.create();
         KvStoreProvider provider = KvStoreProvider.all().named(store);
         opened =
                 provider.open(
@@ -82,7 +82,7 @@ public class StateBench {
         machine = new KvStateMachine(new VersionedStore(opened));
     }
 
-    /** A batch of puts. */
+    /** One operation applies one batch of puts. */
     @Benchmark
     public List<Bytes> put() {
         List<Decision> decisions = new ArrayList<>(batch);

@@ -6,14 +6,14 @@ import java.nio.file.Path;
 import java.util.Comparator;
 
 /**
- * A temporary folder: below the system property {@code quorate.microbench.dir}, or where temporary
- * files go.
+ * Creates and deletes temporary folders, in the folder that the system property {@code
+ * quorate.microbench.dir} names, or else in the system's temporary folder.
  */
 final class TemporaryFolder {
 
     private TemporaryFolder() {}
 
-    static Path make() throws IOException {
+    static Path create() throws IOException {
         String parent =
                 System.getProperty(
                         "quorate.microbench.dir", System.getProperty("java.io.tmpdir", "."));

@@ -33,7 +33,7 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** Two ends of a transport in this process: the far one sends every envelope back. */
+/** Measures a transport with both ends in this process; one end echoes every envelope. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
@@ -68,7 +68,7 @@ public class TransportBench {
         near = ours;
         ours.listen(0, EnvelopeListener.prompt((channel, envelope) -> back.release()));
         ours.start();
-        // Only now it has an address.
+        // A transport has its address only after it has started.
         Transport theirs = create(provider, FAR, List.of(Member.voter(NEAR, ours.address())));
         far = theirs;
         theirs.listen(
@@ -125,13 +125,13 @@ public class TransportBench {
         return ours;
     }
 
-    /** One envelope there and back, with nothing else in flight. */
+    /** The round trip of one envelope, with nothing else in flight. */
     @Benchmark
     public void roundTrip() throws InterruptedException {
         exchange(1);
     }
 
-    /** An envelope of many that are there and back. */
+    /** The time per envelope while many round trips are in flight. */
     @Benchmark
     @OperationsPerInvocation(TOGETHER)
     public void throughput() throws InterruptedException {

@@ -6,14 +6,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Makes the command of another process with the same Java, options and classes as this one. */
+/** Builds the command line of a child JVM with this JVM's executable, options and class path. */
 public final class SameJava {
 
-    private static final Pattern FOR_BOTH =
+    private static final Pattern INHERITED =
             Pattern.compile("-X|--|-D|-ea|-da|-esa|-dsa|-javaagent:");
 
-    /** A log may go to a file whose name has the number of the process. */
-    private static final Pattern FOR_ONE =
+    /**
+     * Options that name a file or port. A log file with the process ID (%p) in its name is safe.
+     */
+    private static final Pattern EXCLUSIVE =
             Pattern.compile(
                     "^-XX:StartFlightRecording|^-Xrun|^-Xlog:[^:]*:(?!.*%p)|^-javaagent:.*=.*\\d{4}"
                             + "|^-Dquorate\\.terminal|^-Dcom\\.sun\\.management\\..*port=");
@@ -23,13 +25,13 @@ public final class SameJava {
     /**
      * The command that runs the main method of {@code main}. Append arguments to it.
      *
-     * @param options further options of the virtual machine, which take precedence over this one's
+     * @param options additional JVM options, which take precedence over the inherited ones
      */
     public static List<String> command(Class<?> main, String... options) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         for (String option : ManagementFactory.getRuntimeMXBean().getInputArguments()) {
-            if (isForBoth(option)) {
+            if (isInherited(option)) {
                 command.add(option);
             }
         }
@@ -40,8 +42,8 @@ public final class SameJava {
         return command;
     }
 
-    /** Whether two processes can have an option at a time: not if it names a file or port. */
-    static boolean isForBoth(String option) {
-        return FOR_BOTH.matcher(option).lookingAt() && !FOR_ONE.matcher(option).find();
+    /** Whether a child inherits an option. Two JVMs cannot share one that names a file or port. */
+    static boolean isInherited(String option) {
+        return INHERITED.matcher(option).lookingAt() && !EXCLUSIVE.matcher(option).find();
     }
 }

@@ -12,15 +12,17 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Finds ports for servers that start later. They are below the range for outgoing connections,
- * which could take such a port in the meantime.
+ * Finds ports for servers that start later. The ports are below the ephemeral range, so that no
+ * outgoing connection takes one in the meantime.
  */
 public final class UnusedPorts {
 
     private static final int FIRST = 10_000;
     private static final int END = 32_000;
 
-    /** A process claims a slice by binding its first port, so that no other one searches there. */
+    /**
+     * A process claims a slice by binding its first port, so that other processes skip the slice.
+     */
     static final int SLICE = 100;
 
     private static final int SLICES = (END - FIRST) / SLICE;
@@ -33,8 +35,8 @@ public final class UnusedPorts {
     private UnusedPorts() {}
 
     /**
-     * The given number of different ports on which no process of this machine listens now. A port
-     * is not found again soon, since its server may not have started yet.
+     * Returns distinct ports on which no process of this machine listens now. A port is not
+     * returned again soon, because its server may not have started yet.
      */
     public static synchronized List<Integer> find(int count) throws IOException {
         List<ServerSocket> held = new ArrayList<>();
@@ -47,7 +49,7 @@ public final class UnusedPorts {
                 try {
                     held.add(new ServerSocket(port, 1, InetAddress.getLoopbackAddress()));
                 } catch (BindException e) {
-                    // Taken.
+                    // The port is in use; try the next one.
                 }
             }
             return held.stream().map(ServerSocket::getLocalPort).toList();

@@ -1,4 +1,4 @@
-/** Starts further processes of this Java. */
+/** Support for starting child JVMs: their command lines, and unused ports for them. */
 @NullMarked
 package io.quorate.process;
 

@@ -32,7 +32,7 @@ class SameJavaTest {
                                 "-Xlog:gc:file=/x/%p.log",
                                 "--add-opens=java.base/java.nio=ALL-UNNAMED",
                                 "-javaagent:/x/trace.jar"))
-                .allMatch(SameJava::isForBoth);
+                .allMatch(SameJava::isInherited);
         assertThat(
                         List.of(
                                 "-Xlog:gc:file=/x/gc.log",
@@ -40,6 +40,6 @@ class SameJavaTest {
                                 "-Dcom.sun.management.jmxremote.port=9010",
                                 "-agentlib:jdwp=address=5005",
                                 "-javaagent:/x/metrics.jar=9404:/x/config"))
-                .noneMatch(SameJava::isForBoth);
+                .noneMatch(SameJava::isInherited);
     }
 }

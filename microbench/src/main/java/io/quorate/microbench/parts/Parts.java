@@ -5,11 +5,11 @@ import io.quorate.runtime.MessageCodec;
 import java.time.Duration;
 
 /**
- * The parts of an engine.
+ * The internal parts of an engine that the benchmarks use.
  *
- * @param cores makes its core
- * @param codec of its messages
- * @param tick its unit of time
- * @param <M> its messages
+ * @param cores creates the engine's core
+ * @param codec encodes and decodes the engine's messages
+ * @param tick the duration of one tick of the core
+ * @param <M> the type of the engine's messages
  */
 public record Parts<M>(CoreFactory<M> cores, MessageCodec<M> codec, Duration tick) {}
