@@ -23,7 +23,6 @@ import io.quorate.api.Envelope;
 import io.quorate.api.Member;
 import io.quorate.api.PeerLink;
 import io.quorate.api.Transport;
-import io.quorate.api.TransportProvider;
 import io.quorate.testkit.net.TcpProxy;
 import io.quorate.testkit.net.TcpProxy.Direction;
 import java.io.IOException;
@@ -36,7 +35,6 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,39 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Extend this class, name the provider, and run it as a test.
  */
 @Timeout(120)
-public abstract class NetworkTck {
-
-    private final TransportRig rig = new TransportRig(provider());
-    private final TransportRig.Arrivals atTwo = new TransportRig.Arrivals();
-
-    /** Has a long timeout, so that only node 1 closes connections. */
-    private final Transport two = rig.start(TWO, atTwo, with(QUICK, "keepalive_timeout", "60s"));
-
-    private final TcpProxy proxy = TcpProxy.to(two.address());
-
-    /** The transport under test, with the settings that all transports between processes have. */
-    protected abstract TransportProvider provider();
-
-    /**
-     * Whether to run the optional checks too: the wording of link problems, host names with
-     * underscores, and falling back to the address that a peer had at the start. The default is
-     * false, since a correct implementation need not pass them.
-     */
-    protected boolean runsOptionalChecks() {
-        return false;
-    }
-
-    @AfterEach
-    void close() {
-        rig.close();
-        proxy.close();
-    }
-
-    private Transport startOne(String... settings) {
-        Transport one = rig.start(ONE, new TransportRig.Arrivals(), with(QUICK, settings));
-        point(one, TWO, proxy.address());
-        return one;
-    }
+public abstract class NetworkTck extends NetworkFixture {
 
     @Test
     void aResetConnectionIsReestablished() {
