@@ -9,10 +9,10 @@ x-node: &node
   configs:
     - source: quorate
       target: /etc/quorate/quorate.toml
-  # A node that hangs while it ends kills itself; the first process of a container cannot do so.
+  # A node that hangs during shutdown kills itself, which a container's PID 1 cannot do.
   init: true
   stop_grace_period: 30s
-  # Docker waits longer before each further start of a node that ends at once.
+  # Docker increases the delay between restarts of a node that exits at once.
   restart: unless-stopped
 
 services:

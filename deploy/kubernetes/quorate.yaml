@@ -40,7 +40,7 @@ data:
     [http]
     listen = "0.0.0.0:9400"
 
-    # The name of a pod is known only some seconds after its start.
+    # A pod's DNS name resolves only some seconds after its start.
     [transport.grpc]
     bind = "0.0.0.0"
     insecure = true
@@ -99,7 +99,7 @@ spec:
         prometheus.io/port: "9400"
     spec:
       terminationGracePeriodSeconds: 30
-      # A node that hangs while it ends kills itself; the first process of a container cannot do so.
+      # A node that hangs during shutdown kills itself, which a container's PID 1 cannot do.
       shareProcessNamespace: true
       # Nodes read variables that begin with QUORATE_; those of Services are not meant for them.
       enableServiceLinks: false
@@ -131,7 +131,7 @@ spec:
               containerPort: 50051
             - name: http
               containerPort: 9400
-          # A node that has stopped by itself ends, and is started again, after a longer wait each
+          # A node that has stopped by itself exits, and is restarted after a longer delay each
           # time. The probes are for one that hangs.
           startupProbe:
             httpGet:

@@ -47,7 +47,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "the disk of {{ $labels.instance }} has no room for writes"
+          summary: "the disk of {{ $labels.instance }} has no space for writes"
       - alert: QuorateLeaderChangesOften
         expr: |
           max by (cluster) (

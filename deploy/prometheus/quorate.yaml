@@ -1,11 +1,11 @@
-# For prometheus.yml: where the nodes show themselves, and the rules beside this file.
+# For prometheus.yml: the nodes' HTTP addresses, and the rules beside this file.
 rule_files:
   - alerts.yaml
 
 scrape_configs:
   - job_name: quorate
     scrape_interval: 10s
-    # Where nodes know their callers (server.users), and with http.tls:
+    # If the nodes authenticate callers (server.users) and use http.tls:
     #   scheme: https
     #   tls_config: { ca_file: my-cluster/tls/ca.crt }
     #   authorization: { credentials_file: my-cluster/tokens/read.token }

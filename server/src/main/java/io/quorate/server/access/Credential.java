@@ -12,49 +12,49 @@ sealed interface Credential {
     User user();
 
     /**
-     * By a token.
+     * A user's token, known by its hash.
      *
      * @param until the end of its validity; absent if it never expires
      */
     record ByToken(User user, Hash hash, Optional<Instant> until) implements Credential {
 
-        /**
-         * Takes the same time for every difference between the hashes, so that an attacker learns
-         * nothing from the time.
-         */
-        boolean isHash(byte[] shown) {
-            return MessageDigest.isEqual(hash.bytes(), shown);
+        /** Compares hashes in constant time, which prevents timing attacks. */
+        boolean isHash(byte[] presented) {
+            return MessageDigest.isEqual(hash.bytes(), presented);
         }
 
-        boolean hasEnded(Instant now) {
+        boolean hasExpired(Instant now) {
             return until.isPresent() && !now.isBefore(until.get());
         }
     }
 
-    /** By a certificate. */
+    /** A rule that recognizes a user's certificate. */
     sealed interface ByCertificate extends Credential {
         boolean is(CertificateNames names);
     }
 
-    /** By a URI among its names. If the last part is {@code *}, any last part will do. */
+    /**
+     * Matches a certificate by a URI among its alternative names. A final {@code *} matches any one
+     * path segment.
+     */
     record ByUri(User user, String uri) implements ByCertificate {
         @Override
         public boolean is(CertificateNames names) {
             return names.uris().stream().anyMatch(this::matches);
         }
 
-        private boolean matches(String shown) {
+        private boolean matches(String presented) {
             if (!uri.endsWith("/*")) {
-                return shown.equals(uri);
+                return presented.equals(uri);
             }
-            int kept = uri.length() - 1;
-            return shown.length() > kept
-                    && shown.startsWith(uri.substring(0, kept))
-                    && shown.indexOf('/', kept) < 0;
+            int prefixLength = uri.length() - 1;
+            return presented.length() > prefixLength
+                    && presented.startsWith(uri.substring(0, prefixLength))
+                    && presented.indexOf('/', prefixLength) < 0;
         }
     }
 
-    /** By its subject. */
+    /** Matches a certificate by its subject. */
     record BySubject(User user, X500Principal subject) implements ByCertificate {
         @Override
         public boolean is(CertificateNames names) {
@@ -62,7 +62,7 @@ sealed interface Credential {
         }
     }
 
-    /** The SHA-256 of a token. Its text hides the hash. */
+    /** The SHA-256 of a token. {@code toString} does not reveal it. */
     final class Hash {
         private final byte[] bytes;
 

@@ -20,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Admits or refuses every call of every protocol; no other class decides that. If the node has
- * users, a call needs a user with the role of its method. A call of an operator must also come from
- * an address that {@link AdminAccess} allows.
+ * Authenticates and authorizes every call of every protocol; no other class decides that. If the
+ * node has users, a call needs a user with the role of its method. An administrative call must also
+ * come from an address that {@link AdminAccess} allows.
  *
  * <p>A caller is local if its address is a loopback address. So all callers that come through a
  * proxy on this machine are local.
@@ -57,7 +57,7 @@ public final class Gate {
      */
     public KvAdmission before(KvService service, Optional<KvService> administration) {
         return (caller, method) -> {
-            KvService behind =
+            KvService target =
                     KvMethod.administration().contains(method)
                             ? administration.orElse(service)
                             : service;
@@ -65,7 +65,7 @@ public final class Gate {
             if (refusal.isPresent()) {
                 return new Refused(refusal.get());
             }
-            return users.isPresent() && method.isStream() ? new Guarded(caller, behind) : behind;
+            return users.isPresent() && method.isStream() ? new Guarded(caller, target) : target;
         };
     }
 
@@ -76,12 +76,12 @@ public final class Gate {
             refusal = closed(caller.address());
         }
         refusal.ifPresent(
-                why ->
+                failure ->
                         LOG.warn(
                                 "refuses {} from {}: {}",
                                 method,
                                 caller.address().map(InetAddress::getHostAddress).orElse("?"),
-                                why.getMessage()));
+                                failure.getMessage()));
         return refusal;
     }
 
@@ -159,24 +159,24 @@ public final class Gate {
      */
     private final class Guarded implements KvService {
         private final KvCaller caller;
-        private final KvService behind;
+        private final KvService target;
 
-        Guarded(KvCaller caller, KvService behind) {
+        Guarded(KvCaller caller, KvService target) {
             this.caller = caller;
-            this.behind = behind;
+            this.target = target;
         }
 
         @Override
         public <Q extends Message, A extends Message> CompletionStage<A> call(
                 KvMethod<Q, A> method, Q request) {
-            return behind.call(method, request);
+            return target.call(method, request);
         }
 
         @Override
         public <Q extends Message, A extends Message> KvStream open(
                 KvMethod<Q, A> method, Q request, KvSink<A> sink) {
             GuardedSink<A> guarded = new GuardedSink<>(sink, () -> refusal(caller, method));
-            KvStream stream = behind.open(method, request, guarded);
+            KvStream stream = target.open(method, request, guarded);
             guarded.follow(stream);
             return stream;
         }

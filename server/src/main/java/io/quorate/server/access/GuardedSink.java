@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Passes replies on for as long as their receiver has the right to them. */
+/** Passes on the replies of a stream only as long as the caller is still authorized. */
 final class GuardedSink<A> implements KvSink<A> {
 
     private final KvSink<A> sink;
@@ -20,7 +20,7 @@ final class GuardedSink<A> implements KvSink<A> {
         this.refusal = refusal;
     }
 
-    /** Sets the stream, which is cancelled once the receiver has lost its right. */
+    /** Sets the stream, which is cancelled once the caller is no longer authorized. */
     void follow(KvStream followed) {
         boolean ends;
         synchronized (this) {
@@ -46,8 +46,8 @@ final class GuardedSink<A> implements KvSink<A> {
         if (isRefused()) {
             return;
         }
-        Optional<KvFailure> why = refusal.get();
-        if (why.isEmpty()) {
+        Optional<KvFailure> failure = refusal.get();
+        if (failure.isEmpty()) {
             sink.send(reply);
             return;
         }
@@ -56,7 +56,7 @@ final class GuardedSink<A> implements KvSink<A> {
             refused = true;
             ended = stream;
         }
-        sink.fail(why.get());
+        sink.fail(failure.get());
         if (ended != null) {
             ended.cancel();
         }

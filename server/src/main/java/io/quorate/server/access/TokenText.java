@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 
 /**
  * The text of a token, {@code NAME.SECRET}: the name of its user, and 256 random bits. Files of
- * users hold the SHA-256 of the whole text. A slow hash would protect passwords that people choose;
- * random bits cannot be guessed.
+ * users hold the SHA-256 of the whole text. A slow password hash is not needed, since random bits
+ * cannot be guessed.
  */
 public final class TokenText {
 

@@ -42,7 +42,7 @@ public final class Users {
         }
     }
 
-    /** Finds the user of a caller. If the caller shows a token, its certificate does not count. */
+    /** Finds the user of a caller. If the caller sends a token, its certificate is ignored. */
     public Finding find(KvCaller caller, Instant now) {
         if (caller.token().isPresent()) {
             return byToken(caller.token().get(), now);
@@ -53,29 +53,31 @@ public final class Users {
     }
 
     private Finding byToken(KvToken token, Instant now) {
-        byte[] shown = TokenText.hash(token);
+        byte[] presented = TokenText.hash(token);
         String name = TokenText.name(token).orElse("");
-        boolean ended = false;
+        boolean expired = false;
         for (Credential.ByToken known : tokens.getOrDefault(name, List.of())) {
-            if (known.isHash(shown)) {
-                if (!known.hasEnded(now)) {
+            if (known.isHash(presented)) {
+                if (!known.hasExpired(now)) {
                     return Finding.of(known.user());
                 }
-                ended = true;
+                expired = true;
             }
         }
-        return Finding.nobody(ended ? "the token has expired" : "the token is not known here");
+        return Finding.nobody(expired ? "the token has expired" : "the token is not known here");
     }
 
     private Finding byCertificate(CertificateNames names) {
-        Optional<User> most = Optional.empty();
+        Optional<User> strongest = Optional.empty();
         for (Credential.ByCertificate known : certificates) {
-            boolean isMore = most.isEmpty() || known.user().role().includes(most.get().role());
-            if (isMore && known.is(names)) {
-                most = Optional.of(known.user());
+            boolean isStronger =
+                    strongest.isEmpty() || known.user().role().includes(strongest.get().role());
+            if (isStronger && known.is(names)) {
+                strongest = Optional.of(known.user());
             }
         }
-        return most.map(Finding::of)
+        return strongest
+                .map(Finding::of)
                 .orElseGet(() -> Finding.nobody("no user here has this certificate"));
     }
 }

@@ -29,12 +29,12 @@ public final class UsersFile implements Supplier<Users> {
     private final Path file;
 
     private volatile Users users;
-    private byte[] seen;
-    private String told = "";
+    private byte[] loaded;
+    private String loggedProblem = "";
 
     private UsersFile(Path file, byte[] content) {
         this.file = file;
-        this.seen = content;
+        this.loaded = content;
         this.users = parse(content);
     }
 
@@ -53,7 +53,7 @@ public final class UsersFile implements Supplier<Users> {
     }
 
     /**
-     * Reads a file once.
+     * Checks that a file can be used.
      *
      * @throws IllegalArgumentException if it cannot be used; the message names it
      */
@@ -83,8 +83,9 @@ public final class UsersFile implements Supplier<Users> {
     private static Users parse(byte[] content) {
         String text = text(content);
         if (text.isBlank()) {
-            // As a command leaves it that failed to write it.
-            throw new IllegalArgumentException("it is empty; to let nobody in, write a remark");
+            // Probably truncated by a command that failed to write it.
+            throw new IllegalArgumentException(
+                    "it is empty; to admit nobody, write a comment in it");
         }
         return UsersText.read(text);
     }
@@ -93,7 +94,7 @@ public final class UsersFile implements Supplier<Users> {
         try {
             return SavedText.decode(content);
         } catch (CharacterCodingException e) {
-            // Remarks may have letters of any encoding.
+            // Comments may be in any encoding. The parser rejects invalid bytes elsewhere.
             return new String(content, StandardCharsets.UTF_8);
         }
     }
@@ -104,20 +105,20 @@ public final class UsersFile implements Supplier<Users> {
         return users;
     }
 
-    /** Takes over the users of the file, if it has changed. */
-    synchronized void look() {
+    /** Reloads the users if the file has changed. */
+    synchronized void reload() {
         try {
             byte[] content = content(file);
-            if (!Arrays.equals(content, seen)) {
+            if (!Arrays.equals(content, loaded)) {
                 users = parse(content);
-                seen = content;
+                loaded = content;
                 LOG.info("the file of users {} has changed, and its users are known now", file);
             }
-            told = "";
+            loggedProblem = "";
         } catch (IOException | RuntimeException e) {
             String problem = reason(e);
-            if (!problem.equals(told)) {
-                told = problem;
+            if (!problem.equals(loggedProblem)) {
+                loggedProblem = problem;
                 LOG.error(
                         "the file of users {} cannot be used, and the users known"
                                 + " before stay: {}",
@@ -129,6 +130,6 @@ public final class UsersFile implements Supplier<Users> {
 
     /** Checks the file for changes once a second. */
     public void watch(Scheduler scheduler) {
-        scheduler.everyBlocking(PERIOD_MILLIS, this::look);
+        scheduler.everyBlocking(PERIOD_MILLIS, this::reload);
     }
 }

@@ -36,7 +36,7 @@ public final class UsersText {
             "is not NAME ROLE token sha256:HEX [until DATE], NAME ROLE uri URI, or NAME ROLE"
                     + " subject SUBJECT";
 
-    /** The replacement for bytes that are no character. */
+    /** The character that decoding substitutes for invalid UTF-8. */
     private static final String UNKNOWN = "\uFFFD";
 
     private UsersText() {}
@@ -67,7 +67,7 @@ public final class UsersText {
         return new Users(credentials);
     }
 
-    /** The line for a token. */
+    /** The line that admits a token in a users file. */
     public static String line(KvToken token, KvRole role, Optional<Instant> until) {
         String name =
                 TokenText.name(token)
@@ -137,7 +137,7 @@ public final class UsersText {
                 ends ? Optional.of(until(words[2])) : Optional.empty());
     }
 
-    /** A moment, or the end of a day, both in UTC. */
+    /** Parses an instant, or a date that stands for the end of that day; both in UTC. */
     private static Instant until(String word) {
         try {
             return word.indexOf('T') < 0
@@ -145,7 +145,7 @@ public final class UsersText {
                     : Instant.parse(word);
         } catch (DateTimeException e) {
             throw new IllegalArgumentException(
-                    "has an end that is not a date, such as 2027-01-31 or"
+                    "has an expiry that is not a date, such as 2027-01-31 or"
                             + " 2027-01-31T12:00:00Z",
                     e);
         }

@@ -52,8 +52,8 @@ public final class AdminService {
 
     private static final Logger LOG = LoggerFactory.getLogger(AdminService.class);
 
-    /** Shorter than the time that a client waits for the answer. */
-    private static final Duration SUCCESSOR_PATIENCE = Duration.ofSeconds(5);
+    /** How long a leader searches for a successor: less than the client's timeout. */
+    private static final Duration SUCCESSOR_TIMEOUT = Duration.ofSeconds(5);
 
     private final SwitchableEngine engine;
     private final Function<String, Optional<String>> addressProblem;
@@ -106,16 +106,16 @@ public final class AdminService {
         if (!request.getLocal()) {
             requireLeading(status);
         }
-        MembersReply.Builder told =
+        MembersReply.Builder reply =
                 MembersReply.newBuilder()
                         .setVersion(status.membership().version())
                         .setLeader(status.leader().map(NodeId::value).orElse(0))
                         .setEpoch(status.epoch())
                         .setDecided(status.decided())
                         .setNode(status.node().value());
-        status.membership().members().forEach(member -> told.addMembers(member(member, status)));
-        engine.generation().map(AdminService::engineOf).ifPresent(told::setEngine);
-        return CompletableFuture.completedFuture(told.build());
+        status.membership().members().forEach(member -> reply.addMembers(member(member, status)));
+        engine.generation().map(AdminService::engineOf).ifPresent(reply::setEngine);
+        return CompletableFuture.completedFuture(reply.build());
     }
 
     private static void requireLeading(EngineStatus status) {
@@ -126,7 +126,7 @@ public final class AdminService {
     }
 
     private static io.quorate.admin.v1.Member member(Member member, EngineStatus status) {
-        io.quorate.admin.v1.Member.Builder told =
+        io.quorate.admin.v1.Member.Builder reply =
                 io.quorate.admin.v1.Member.newBuilder()
                         .setNode(member.id().value())
                         .setAddress(member.address())
@@ -135,14 +135,14 @@ public final class AdminService {
         for (EngineStatus.Peer peer : status.peers()) {
             if (peer.id().equals(member.id())) {
                 if (peer.matched() >= 0) {
-                    told.setMatched(peer.matched());
+                    reply.setMatched(peer.matched());
                 }
                 if (peer.sinceContactMillis() >= 0) {
-                    told.setSinceContactMillis(peer.sinceContactMillis());
+                    reply.setSinceContactMillis(peer.sinceContactMillis());
                 }
             }
         }
-        return told.build();
+        return reply.build();
     }
 
     private CompletionStage<ChangeMembersReply> changeMembers(ChangeMembersRequest request) {
@@ -189,7 +189,7 @@ public final class AdminService {
         }
     }
 
-    /** Refuses an address that no node can call: once decided, all nodes would have it. */
+    /** Refuses an invalid peer address before it is committed to the membership of all nodes. */
     private void requireAddress(io.quorate.admin.v1.Member member) {
         addressProblem
                 .apply(member.getAddress())
@@ -209,9 +209,7 @@ public final class AdminService {
                 status.node(),
                 request.getTarget() == 0 ? "" : " to node " + request.getTarget());
         if (request.getTarget() == 0) {
-            return new SuccessorSearch(engine, SUCCESSOR_PATIENCE)
-                    .run()
-                    .thenApply(this::handedOver);
+            return new SuccessorSearch(engine, SUCCESSOR_TIMEOUT).run().thenApply(this::handedOver);
         }
         return engine.transferLeadership(node(request.getTarget())).thenApply(done -> leader());
     }
@@ -227,7 +225,7 @@ public final class AdminService {
     private TransferLeadershipReply handedOver(boolean done) {
         if (!done) {
             throw new ConsensusError.Invalid(
-                            "leadership was not handed over: no other voter is in touch and ready")
+                            "leadership was not handed over: no other voter is reachable and up to date")
                     .asException();
         }
         return leader();

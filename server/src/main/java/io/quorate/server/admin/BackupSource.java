@@ -1,7 +1,7 @@
 package io.quorate.server.admin;
 
 import io.quorate.api.StateSnapshot;
-import io.quorate.server.disk.SpareRoom;
+import io.quorate.server.disk.SpareSpace;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,11 +17,14 @@ import java.util.zip.CheckedOutputStream;
 record BackupSource(long position, long size, int crc32c, InputStream bytes)
         implements AutoCloseable {
 
-    /** Copies a state into a temporary file within {@code room}, since its size is sent first. */
-    static BackupSource copy(StateSnapshot state, SpareRoom room) throws IOException {
+    /**
+     * Copies a state into a temporary file, because a backup's header needs its size. The copy
+     * takes at most the spare space.
+     */
+    static BackupSource copy(StateSnapshot state, SpareSpace space) throws IOException {
         FileChannel file =
                 FileChannel.open(
-                        room.folder().resolve("backup-" + UUID.randomUUID() + ".part"),
+                        space.folder().resolve("backup-" + UUID.randomUUID() + ".part"),
                         StandardOpenOption.CREATE_NEW,
                         StandardOpenOption.READ,
                         StandardOpenOption.WRITE,
@@ -31,7 +34,7 @@ record BackupSource(long position, long size, int crc32c, InputStream bytes)
             OutputStream out =
                     new BufferedOutputStream(
                             new CheckedOutputStream(
-                                    room.limit(Channels.newOutputStream(file)), crc));
+                                    space.limit(Channels.newOutputStream(file)), crc));
             state.writeTo(out);
             out.flush();
             return new BackupSource(

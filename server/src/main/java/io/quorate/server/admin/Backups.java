@@ -13,7 +13,7 @@ import io.quorate.runtime.generation.ChangeStep;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.Version;
-import io.quorate.server.disk.SpareRoom;
+import io.quorate.server.disk.SpareSpace;
 import io.quorate.server.kv.Failures;
 import io.quorate.server.kv.ReplicatedDatabase;
 import io.quorate.server.lifecycle.Replicated;
@@ -28,7 +28,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends backups of the state. Each belongs to one position, and does not change while it is read.
+ * Sends backups to operators. A backup is the state at one position; later writes do not affect it.
  */
 @Singleton
 @Replicated
@@ -65,7 +65,7 @@ final class Backups {
     }
 
     /**
-     * Starts to send a backup. A local one is this node's state as it is, even without a leader.
+     * Starts to send a backup. A local backup takes this node's current state, and needs no leader.
      */
     KvStream begin(boolean local, KvSink<BackupPart> sink, Failures failures) {
         return sender.begin(
@@ -114,7 +114,7 @@ final class Backups {
             Path own = config.dataDirectory();
             Path folder =
                     Files.isDirectory(own) ? own : Path.of(System.getProperty("java.io.tmpdir"));
-            return BackupSource.copy(view, SpareRoom.in(folder));
+            return BackupSource.copy(view, SpareSpace.in(folder));
         }
     }
 

@@ -37,7 +37,7 @@ public final class StateSender implements NodeService {
     /**
      * The bound on the concurrent transfers of one kind.
      *
-     * @param name the transfers, for messages
+     * @param name what these transfers are called in error messages
      */
     record Limit(String name, int max, Semaphore free) {
         Limit(String name, int max) {

@@ -9,8 +9,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Transfers leadership to any voter that can take over. A newly elected leader has not heard from
- * the others yet, so it is asked again until a voter takes over or the time is up.
+ * Transfers leadership to any voter that can take over. A newly elected leader has no responses
+ * from its followers yet, so the transfer is retried until it succeeds or times out.
  */
 final class SuccessorSearch {
 
@@ -18,11 +18,11 @@ final class SuccessorSearch {
 
     private final ConsensusEngine engine;
     private final long startNanos = System.nanoTime();
-    private final Duration patience;
+    private final Duration timeout;
 
-    SuccessorSearch(ConsensusEngine engine, Duration patience) {
+    SuccessorSearch(ConsensusEngine engine, Duration timeout) {
         this.engine = engine;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     /** Completes with whether another node leads in place of this one. */
@@ -34,7 +34,7 @@ final class SuccessorSearch {
                             if (done || isLedByAnother(status)) {
                                 return CompletableFuture.completedStage(true);
                             }
-                            return isAlone(status) || isLate()
+                            return isAlone(status) || hasTimedOut()
                                     ? CompletableFuture.completedStage(false)
                                     : afterPause();
                         });
@@ -45,8 +45,8 @@ final class SuccessorSearch {
         return CompletableFuture.supplyAsync(this::run, later).thenCompose(outcome -> outcome);
     }
 
-    private boolean isLate() {
-        return System.nanoTime() - startNanos >= patience.toNanos();
+    private boolean hasTimedOut() {
+        return System.nanoTime() - startNanos >= timeout.toNanos();
     }
 
     private static boolean isLedByAnother(EngineStatus status) {

@@ -1,4 +1,4 @@
-/** The calls of operators, and backups. */
+/** Administrative calls, and sending the state for backups and rebuilds. */
 @NullMarked
 package io.quorate.server.admin;
 

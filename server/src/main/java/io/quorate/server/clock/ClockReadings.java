@@ -19,10 +19,12 @@ final class ClockReadings {
     private final LongSupplier wallMillis;
     private final LongSupplier nanoTime;
 
-    /** This node's clock at the start, minus the monotonic clock. */
+    /** This node's wall clock at startup, as an offset from the monotonic clock. */
     private final long ownMillis;
 
-    /** The last readings of other nodes' clocks, minus the monotonic clock at their arrival. */
+    /**
+     * The last reading of each peer's wall clock, as an offset from this node's monotonic clock.
+     */
     private final Map<NodeId, Long> offsets = new ConcurrentHashMap<>();
 
     /** The values of {@link #offsets} in order. Every command needs their median. */
@@ -57,34 +59,34 @@ final class ClockReadings {
     }
 
     /**
-     * The time by most clocks: the median, and the lower one of two. This node's own clock counts
-     * with its reading at the start, or with its present one if the only other clock agrees with
-     * that.
+     * The median of all known clocks; for an even number of clocks, the lower median. This node's
+     * clock counts with its reading at startup, so a later jump has no effect. Its current reading
+     * counts only if the sole other clock confirms it.
      */
     long agreedMillis() {
-        return median(isConfirmed() ? presentMillis() : ownMillis) + monotonicMillis();
+        return median(isConfirmed() ? currentOffset() : ownMillis) + monotonicMillis();
     }
 
     private boolean isConfirmed() {
         List<Long> others = sorted;
         return others.size() == 1
-                && Math.abs(others.get(0) - presentMillis()) <= Clocks.WRONG_MILLIS;
+                && Math.abs(others.get(0) - currentOffset()) <= Clocks.WRONG_MILLIS;
     }
 
-    /** The present time of this node's clock, minus the monotonic clock. */
-    private long presentMillis() {
+    /** This node's current wall clock, as an offset from the monotonic clock. */
+    private long currentOffset() {
         return wallMillis.getAsLong() - monotonicMillis();
     }
 
     /**
-     * How far this node's clock is ahead of most; negative if it is behind. Empty as long as fewer
-     * than three clocks are known: of two clocks, either may be wrong.
+     * How far this node's clock is ahead of the median; negative if it is behind. Empty as long as
+     * fewer than three clocks are known: of two clocks, either may be wrong.
      */
     OptionalLong aheadMillis() {
         if (sorted.size() < 2) {
             return OptionalLong.empty();
         }
-        long own = presentMillis();
+        long own = currentOffset();
         return OptionalLong.of(own - median(own));
     }
 

@@ -12,7 +12,10 @@ import java.util.OptionalLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Compares this node's clock with those of its peers, and gives commands their time. */
+/**
+ * Compares this node's clock with those of its peers, and provides the timestamps of proposed
+ * commands.
+ */
 @Singleton
 public final class Clocks implements NodeService, StatusPart {
     private static final Logger LOG = LoggerFactory.getLogger(Clocks.class);
@@ -29,7 +32,7 @@ public final class Clocks implements NodeService, StatusPart {
     private final ClockReadings readings;
     private final GroupTime time;
 
-    /** Whether the clock was wrong at the last comparison. Scheduler only. */
+    /** Whether the clock was wrong at the last comparison. Only the scheduler's thread uses it. */
     private boolean wasWrong;
 
     public Clocks(NodeId self, VersionedStore store, PeerDirectory peers, Scheduler scheduler) {
@@ -57,7 +60,10 @@ public final class Clocks implements NodeService, StatusPart {
         return store.programs().used().isEmpty() ? time.getAsLong() : comparedMillis();
     }
 
-    /** The time for deadlines: this node's clock counts only once it is compared with a peer's. */
+    /**
+     * The time against which deadlines are checked. This node's clock counts only once it has been
+     * compared with a peer's.
+     */
     public long comparedMillis() {
         return awaitsComparison() ? time.continued() : time.getAsLong();
     }

@@ -4,25 +4,25 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /**
- * The time that this node gives to the commands that it proposes, in milliseconds since 1970.
+ * The timestamp for the commands that this node proposes, in milliseconds since 1970.
  *
- * <p>The group's time is the latest that any applied command has carried. Sessions expire by it, so
- * it must pass as fast as real time: never go back, never leap because one clock is wrong, and
- * continue from its present value even if that is ahead of all clocks. So this is the later of two
- * times: the time by most clocks, and the last seen group's time plus the time that has passed
- * since by the monotonic clock.
+ * <p>The group's time is the latest timestamp of any applied command. Sessions expire by it, so it
+ * must advance as fast as real time: it never goes back, never jumps because one clock is wrong,
+ * and continues from its current value even if that is ahead of all clocks. So the timestamp is the
+ * later of two times: the median of the nodes' clocks, and the last sampled group's time plus the
+ * monotonic time elapsed since.
  */
 final class GroupTime implements LongSupplier {
 
     private final ClockReadings readings;
     private final LongSupplier applied;
 
-    /** The group's time when it was seen, less the monotonic clock: the largest one so far. */
+    /** The largest offset of the group's time from the monotonic clock that was sampled so far. */
     private final AtomicLong seen = new AtomicLong(Long.MIN_VALUE / 2);
 
     /**
-     * @param applied the latest time that a command has carried which this node has applied; 0 if
-     *     none has
+     * @param applied returns the latest timestamp of any command that this node has applied; 0 if
+     *     there is none
      */
     GroupTime(ClockReadings readings, LongSupplier applied) {
         this.readings = readings;
@@ -34,7 +34,10 @@ final class GroupTime implements LongSupplier {
         seen.accumulateAndGet(applied.getAsLong() - readings.monotonicMillis(), Math::max);
     }
 
-    /** The group's time without any clock's word; by the clocks if the group has no time yet. */
+    /**
+     * The group's time, advanced by the monotonic clock alone. Wall clocks count only if the group
+     * has no time yet.
+     */
     long continued() {
         return applied.getAsLong() == 0 ? getAsLong() : sinceSeen();
     }

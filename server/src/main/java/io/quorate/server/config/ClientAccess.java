@@ -15,7 +15,7 @@ import java.util.Optional;
  *     them
  * @param users the file with the users; absent if every caller is admitted
  * @param nodeToken the file with the token that this node sends to other nodes; absent for none
- * @param plainTokens whether the token may go to other machines without TLS
+ * @param plainTokens whether the token may be sent to other machines without TLS
  */
 public record ClientAccess(
         Optional<KvTls> tls,

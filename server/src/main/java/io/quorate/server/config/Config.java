@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A config that was read: the values of all settings, the members, and the mistakes.
+ * A parsed config: the values of all settings, the members, and the mistakes found.
  *
  * @param values every setting with its value
  * @param origins the source of each value that is not a default
@@ -17,8 +17,8 @@ import java.util.TreeMap;
  * @param mistakes the mistakes, each of which keeps a node from starting
  * @param warnings settings that work, but that a careful operator would change
  * @param numbers how the file numbers the members
- * @param legacyFolders the folders of nodes that an earlier version left outside of {@code
- *     server.data_dir}
+ * @param legacyFolders the folders of nodes that the first release left outside of {@code
+ *     server.data_dir}; see {@link LegacyPaths}
  */
 public record Config(
         Map<String, String> values,
@@ -39,15 +39,15 @@ public record Config(
     }
 
     /**
-     * A member as it was given.
+     * A member as the config describes it.
      *
-     * @param id its number
+     * @param id its node ID
      * @param address its address for other nodes
      * @param clientAddress its address for clients; empty if not given
-     * @param furtherAddresses its addresses for clients over further protocols, by protocol
+     * @param furtherAddresses its addresses for clients over additional protocols, by protocol
      * @param httpAddress the address of its pages over HTTP; empty if not given
      * @param votes whether it votes
-     * @param origin its place in the config
+     * @param origin its location in the config file
      */
     public record MemberConfig(
             NodeId id,
@@ -69,7 +69,7 @@ public record Config(
                     : furtherAddresses.getOrDefault(protocol, "");
         }
 
-        /** The member in the form that its group uses. */
+        /** The member as the consensus API represents it. */
         Member member() {
             Member.Role role = votes ? Member.Role.VOTER : Member.Role.LEARNER;
             return new Member(id, address, clientAddress, role);

@@ -8,9 +8,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Keys and values from sample configs of other systems, with their names here.
+ * Translates single keys and values that configs of other programs use to their names in Quorate.
  *
- * <p>Invariant: a name that a provider here has is never replaced.
+ * <p>Invariant: a name that an installed provider uses is never translated.
  */
 final class ConfigAliases {
 
@@ -31,15 +31,15 @@ final class ConfigAliases {
     private final TreeSet<String> replaced = new TreeSet<>();
 
     /**
-     * @param keys the keys that there are
-     * @param transports the names of the transports that there are
+     * @param keys the keys of all settings
+     * @param transports the names of all installed transports
      */
     ConfigAliases(Collection<String> keys, Collection<String> transports) {
         this.keys = Set.copyOf(keys);
         this.transports = Set.copyOf(transports);
     }
 
-    /** The name of {@code key} here. */
+    /** Quorate's name for {@code key}. */
     String key(String key) {
         String known = keys.contains(key) ? null : KEYS.get(key);
         if (known == null) {
@@ -49,7 +49,7 @@ final class ConfigAliases {
         return known;
     }
 
-    /** The name of {@code value} of {@code key} here. */
+    /** Quorate's name for a value of {@code key}. */
     String value(String key, String value) {
         boolean isOther = key.equals(ConfigSchema.TRANSPORT) && !transports.contains(value);
         String known = isOther ? TRANSPORTS.get(value) : null;

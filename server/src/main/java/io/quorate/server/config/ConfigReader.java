@@ -28,10 +28,13 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Reads configs, and finds every mistake in one go. */
+/** Reads configs, and reports all mistakes at once. */
 public final class ConfigReader {
 
-    /** A line that begins so says that no path in the file is one in the working directory. */
+    /**
+     * A comment that turns off the search for relative paths in the working directory; see {@link
+     * LegacyPaths}.
+     */
     public static final String RELATIVE_PATHS = "# Paths are relative to this file";
 
     private final ConfigSchema schema = new ConfigSchema();
@@ -50,8 +53,8 @@ public final class ConfigReader {
     /**
      * Reads a config.
      *
-     * @param protocol the protocol of the addresses for clients, in a file that does not name it:
-     *     one in the form of another program
+     * @param protocol the protocol of the client addresses, if the file is in another program's
+     *     dialect, which does not name it
      */
     public Config read(
             @Nullable Path file,
@@ -62,16 +65,16 @@ public final class ConfigReader {
     }
 
     /**
-     * Reads a config, the file only once: it may be a pipe.
+     * Reads a config in two passes. The file is read only once, since it may be a pipe.
      *
-     * @param further returns more {@code sets}, which depend on the config without them
+     * @param moreSets returns additional {@code sets}, given the config of the first pass
      */
     public Config read(
             @Nullable Path file,
             Map<String, String> environment,
             List<String> sets,
             String protocol,
-            Function<Config, List<String>> further) {
+            Function<Config, List<String>> moreSets) {
         ConfigSources sources = new ConfigSources(schema, protocol);
         if (file != null) {
             sources.readFile(file);
@@ -79,7 +82,7 @@ public final class ConfigReader {
         sources.readEnvironment(environment);
         sources.readSets(sets);
         Config config = new Reading(sources).config();
-        List<String> more = further.apply(config);
+        List<String> more = moreSets.apply(config);
         if (more.isEmpty()) {
             return config;
         }
@@ -115,7 +118,7 @@ public final class ConfigReader {
             warnings.addAll(sources.aliases.warnings());
             schema.settings().forEach((key, setting) -> values.put(key, setting.defaultValue()));
             if (sources.paths != null) {
-                // By default, too, the data are beside the config file.
+                // The default data directory is relative to the config file too.
                 sources.values.putIfAbsent(
                         ConfigSchema.DATA_DIR,
                         new ConfigValue(text(ConfigSchema.DATA_DIR), "default", true));
@@ -162,7 +165,7 @@ public final class ConfigReader {
                     legacyFolders);
         }
 
-        /** Lets a part check its settings together, if each single one is valid. */
+        /** Lets a provider check its settings against each other, if each is valid by itself. */
         private void checkSettings(Part part, Provider provider, MemberTables members) {
             if (faulty.stream().anyMatch(key -> key.startsWith(part.key(provider, "")))) {
                 return;
@@ -191,8 +194,8 @@ public final class ConfigReader {
             Optional<String> problem = setting.problem(value.text());
             if (problem.isPresent()) {
                 mistake(key, problem.get() + ", not '" + value.text() + "'");
-            } else if (setting.type() == Setting.Type.PATH && isOfHome(value.text())) {
-                mistake(key, "begins with '~', which only a shell knows: write the whole path");
+            } else if (setting.type() == Setting.Type.PATH && startsWithHome(value.text())) {
+                mistake(key, "begins with '~', which only a shell knows: write the full path");
             } else if (setting.type() == Setting.Type.PATH && value.isInFile()) {
                 takePath(key, value.text());
             } else {
@@ -200,8 +203,8 @@ public final class ConfigReader {
             }
         }
 
-        /** Whether a path is meant to be in a home directory; a folder may also have that name. */
-        private boolean isOfHome(String path) {
+        /** Whether a path starts with the shell's {@code ~}, and no folder of that name exists. */
+        private boolean startsWithHome(String path) {
             return path.startsWith("~/")
                     && !Files.exists(Path.of("~"))
                     && (sources.paths == null || !Files.exists(sources.paths.resolve("~")));
@@ -325,11 +328,11 @@ public final class ConfigReader {
                     .orElse(ifUnknown);
         }
 
-        /** Checks limits against each other, as far as each single one is valid. */
+        /** Checks limits against each other, where each is valid by itself. */
         private void checkLimits() {
             Settings typed = schema.typed(values);
             long command = typed.size(ConfigSchema.COMMAND_BYTES);
-            if (isSound(ConfigSchema.PENDING_BYTES, ConfigSchema.COMMAND_BYTES)
+            if (areValid(ConfigSchema.PENDING_BYTES, ConfigSchema.COMMAND_BYTES)
                     && typed.size(ConfigSchema.PENDING_BYTES) < command) {
                 mistake(
                         given(ConfigSchema.PENDING_BYTES, ConfigSchema.COMMAND_BYTES),
@@ -344,7 +347,7 @@ public final class ConfigReader {
                     typed.size(ConfigSchema.KEY_BYTES)
                             + typed.size(ConfigSchema.VALUE_BYTES)
                             + KvCommandCodec.OVERHEAD_BYTES_MAX;
-            if (isSound(
+            if (areValid(
                             ConfigSchema.COMMAND_BYTES,
                             ConfigSchema.KEY_BYTES,
                             ConfigSchema.VALUE_BYTES)
@@ -362,7 +365,7 @@ public final class ConfigReader {
             }
         }
 
-        private boolean isSound(String... keys) {
+        private boolean areValid(String... keys) {
             return Arrays.stream(keys).noneMatch(faulty::contains);
         }
 

@@ -67,7 +67,7 @@ public final class ConfigReference {
         }
     }
 
-    /** The whole page, with an end of line at its end. */
+    /** The complete page, with a final newline. */
     public String markdown() {
         List<Setting> left = new ArrayList<>(schema.settings().values());
         Map<String, List<Setting>> parts = new LinkedHashMap<>();
@@ -122,7 +122,9 @@ public final class ConfigReference {
                 + ".\n";
     }
 
-    /** A setting that several parts declare alike is described once, and named by the others. */
+    /**
+     * A setting that several parts declare alike is described once, and the other parts link to it.
+     */
     private void table(List<Setting> settings) {
         List<Setting> own = new ArrayList<>();
         Map<String, List<String>> shared = new LinkedHashMap<>();
@@ -133,7 +135,7 @@ public final class ConfigReference {
                     tables.putIfAbsent(
                             List.of(
                                     key.substring(dot),
-                                    taken(setting),
+                                    acceptedValuesOf(setting),
                                     setting.defaultValue(),
                                     setting.description()),
                             key.substring(0, dot));
@@ -168,12 +170,12 @@ public final class ConfigReference {
     private void row(String name, Setting setting) {
         String unset = setting.defaultValue().isEmpty() ? "" : code(setting.defaultValue());
         page.append("| ").append(name);
-        page.append(" | ").append(taken(setting));
+        page.append(" | ").append(acceptedValuesOf(setting));
         page.append(" | ").append(unset);
         page.append(" | ").append(setting.description().replace("|", "\\|")).append(" |\n");
     }
 
-    private String taken(Setting setting) {
+    private String acceptedValuesOf(Setting setting) {
         return Optional.ofNullable(names.get(setting.key()))
                 .orElseGet(
                         () ->

@@ -57,7 +57,7 @@ final class ConfigSchema {
     static final String LOG_FORMAT = "log.format";
     static final String LOG_LINES = "log.lines_max";
 
-    /** The value of {@link #ROUTING} that lets nodes ask the leader. */
+    /** The value of {@link #ROUTING} that makes followers forward calls to the leader. */
     static final String FORWARD = "forward";
 
     /** The value of {@link #TLS_CLIENTS} that lets clients in without certificates. */
@@ -120,8 +120,7 @@ final class ConfigSchema {
                 Setting.text(
                         ENGINE,
                         "raft",
-                        "The engine of a new cluster. Later its data name the engine,"
-                                + " and 'quorate cluster switch-engine' changes it."),
+                        "The engine with which a new cluster starts. Afterwards a node runs the engine recorded in its data, which 'quorate cluster switch-engine' changes."),
                 Setting.text(TRANSPORT, "grpc", "The transport that connects the nodes."),
                 Setting.text(STORAGE, "wal", "The storage that keeps the engine's log."),
                 Setting.size(
@@ -154,8 +153,7 @@ final class ConfigSchema {
                         limits.proposalTimeout(),
                         Duration.ofMillis(10),
                         Duration.ofMinutes(10),
-                        "The time after which a proposal without an outcome ends as"
-                                + " unknown."));
+                        "The timeout of a proposal; after it, the outcome is reported as unknown."));
     }
 
     private static List<Setting> kvSettings() {
@@ -167,14 +165,13 @@ final class ConfigSchema {
                 Setting.bool(
                         ALLOW_DOWNGRADE,
                         false,
-                        "Keeps the state readable for older builds after all members were upgraded, at the cost of a read for each write. One member with it is enough."),
+                        "Keeps the state readable for older builds after all members were upgraded, at the cost of a read for each write. Setting it on one member is enough."),
                 Setting.number(
                         DIGEST_INTERVAL,
                         NodeConfig.DIGEST_INTERVAL,
                         0,
                         1_000_000_000,
-                        "The positions between two comparisons of the replicas' states;"
-                                + " 0 for never."),
+                        "The number of log positions between two comparisons of the replicas' states; 0 for never."),
                 Setting.bool(
                         FAULT_INJECTION,
                         false,
@@ -183,7 +180,10 @@ final class ConfigSchema {
 
     private static List<Setting> serverSettings() {
         return List.of(
-                Setting.path(DATA_DIR, "data", "The parent of each node's folder."),
+                Setting.path(
+                        DATA_DIR,
+                        "data",
+                        "The directory in which each node has its folder, node-ID."),
                 Setting.text(
                         LISTEN,
                         "",
@@ -193,12 +193,10 @@ final class ConfigSchema {
                 Setting.text(
                         BIND,
                         "",
-                        "The host on which to listen for clients and pages, such as 0.0.0.0; if"
-                                + " empty, those in the member's addresses."),
+                        "The host on which to listen for clients and pages, such as 0.0.0.0; if empty, the hosts of the member's addresses."),
                 Setting.choice(
                         ROUTING,
-                        "Whether a follower forwards calls to the leader, or names the"
-                                + " leader to the client.",
+                        "Whether a follower forwards calls to the leader, or redirects the client to it.",
                         FORWARD,
                         "redirect"),
                 Setting.text(
@@ -235,8 +233,7 @@ final class ConfigSchema {
                                 + " clients need no certificates."),
                 Setting.choice(
                         TLS_CLIENTS,
-                        "Whether clients must present certificates, or may, if server.tls_trust"
-                                + " is set.",
+                        "Whether client certificates are required or optional, if server.tls_trust is set.",
                         "required",
                         OPTIONAL),
                 Setting.path(
@@ -278,7 +275,7 @@ final class ConfigSchema {
                         0,
                         1_000_000,
                         "The most lines of one kind in 10 s, except at level debug;"
-                                + " further ones are counted. 0 for no limit."));
+                                + " the rest are dropped and counted. 0 for no limit."));
     }
 
     private void addMemberSettings() {
@@ -290,12 +287,12 @@ final class ConfigSchema {
                         List.of(),
                         1,
                         NodeId.MAX,
-                        "Its number, which no other member has or had. Must be given."));
+                        "Its node ID, which no other member has or has had. Required."));
         addMember(
                 Setting.text(
                         "address",
                         "",
-                        "Its address for other nodes, usually host:port. Must be given."));
+                        "Its address for other nodes, usually host:port. Required."));
         addMember(
                 Setting.text(
                         "client_address",
@@ -320,7 +317,7 @@ final class ConfigSchema {
         addMember(
                 Setting.choice(
                         "role",
-                        "Whether it votes; a learner only follows, until it is promoted.",
+                        "Whether it votes; a learner only replicates until it is promoted.",
                         "voter",
                         "learner"));
     }
@@ -371,7 +368,7 @@ final class ConfigSchema {
         return "QUORATE_" + key.replace('.', '_').replace('-', '_').toUpperCase(Locale.ROOT);
     }
 
-    /** {@code values}, complete and right, with their types. */
+    /** Gives typed access to {@code values}, which must be complete and valid. */
     Settings typed(Map<String, String> values) {
         return Settings.of(
                 new Provider() {

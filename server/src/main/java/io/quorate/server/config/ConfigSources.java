@@ -25,7 +25,7 @@ import org.tomlj.TomlTable;
 /** The values of a config, by full key: from a file, then the environment, then --set. */
 final class ConfigSources {
 
-    /** The problem with a key of another program that may restrict access. */
+    /** The error for an unsupported key of another program that may restrict access. */
     private static final String MAY_PROTECT =
             "is not supported, and may be a setting of security; set server.tls_*,"
                     + " transport.grpc.tls_* and server.users instead";
@@ -36,7 +36,7 @@ final class ConfigSources {
     final List<Mistake> mistakes = new ArrayList<>();
     final List<String> warnings = new ArrayList<>();
 
-    /** Finds what the file names; null without a file. */
+    /** Resolves the paths in the file; null without a file. */
     @Nullable ConfigPaths paths;
 
     /** How the file numbers the members. */
@@ -78,7 +78,7 @@ final class ConfigSources {
                 .ifPresentOrElse(this::read, () -> readTable(file, toml, ""));
     }
 
-    /** Takes the settings of a file in the form of another program. */
+    /** Takes the settings that were translated from another program's dialect. */
     private void read(Translation translation) {
         numbers = translation.numbers();
         translation.values().forEach((key, given) -> put(key, inFile(given)));
@@ -193,7 +193,7 @@ final class ConfigSources {
                         });
     }
 
-    /** An empty variable was probably forgotten, so it does not remove a setting. */
+    /** Reads one variable. An empty one is probably an accident, so it may not clear a setting. */
     private void readVariable(String name, String key, String value) {
         String origin = "environment " + name;
         String other =

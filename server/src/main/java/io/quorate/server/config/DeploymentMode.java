@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /** Whether a node runs alone or is a member of a cluster. */
 public enum DeploymentMode {
-    /** Executes at once on its store, without consensus. */
+    /** Applies commands directly to its store, without consensus. */
     STANDALONE,
     /** One of the replicas of a cluster. */
     REPLICATED;

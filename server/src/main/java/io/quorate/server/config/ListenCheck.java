@@ -23,11 +23,11 @@ final class ListenCheck {
                 : Optional.of(reachable(text));
     }
 
-    /** The sentence that other machines can reach {@code text} without encryption. */
+    /** The error for an address that other machines could reach without encryption. */
     static String reachable(String text) {
         return "'"
                 + text
-                + "' can be reached from other machines, without encryption; say "
+                + "' can be reached from other machines, without encryption; set "
                 + ConfigSchema.INSECURE
                 + " = true if that is meant";
     }

@@ -13,7 +13,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the members of a cluster, and finds the mistakes of each and of all together. */
+/** Reads the members of a cluster, and checks each member and the membership as a whole. */
 final class MemberTables {
 
     private static final String PREFIX = ConfigSchema.MEMBERS + ".";
@@ -49,7 +49,7 @@ final class MemberTables {
         return members;
     }
 
-    /** The group of all members, if none of them has a mistake and some vote. */
+    /** The initial membership; empty if a member has a mistake, or none votes. */
     Optional<Membership> membership() {
         if (!complete || members.stream().noneMatch(Config.MemberConfig::votes)) {
             return Optional.empty();
@@ -61,7 +61,7 @@ final class MemberTables {
     /**
      * Reads one member.
      *
-     * @param given its values by key; the value of the empty key has the place of the table
+     * @param given the member's values by key; the empty key carries the location of its table
      * @param loopbackOnly the keys of addresses that other machines must not be able to reach
      */
     void read(Map<String, ConfigValue> given, Set<String> loopbackOnly) {

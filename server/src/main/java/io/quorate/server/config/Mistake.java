@@ -7,13 +7,13 @@ import java.util.regex.Pattern;
 /**
  * A mistake in a config.
  *
- * @param origin its place: {@code file:line:column}, an environment variable, or {@code --set}
+ * @param origin its location: {@code file:line:column}, an environment variable, or {@code --set}
  * @param key the wrong key
  * @param problem the mistake, and the correct form
  */
 public record Mistake(String origin, String key, String problem) {
 
-    /** The mistakes in a file first, in the order of its lines. */
+    /** Orders the mistakes in a file by line, before those from other sources. */
     static final Comparator<Mistake> IN_READING_ORDER =
             Comparator.comparing((Mistake mistake) -> !place(mistake).matches())
                     .thenComparing(mistake -> numberOf(mistake, 1))

@@ -14,11 +14,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The config of one node, checked.
+ * The validated config of one node.
  *
  * @param mode whether it runs alone or in a cluster
  * @param cluster its cluster
- * @param self its number
+ * @param self its node ID
  * @param members all members, itself among them
  * @param engine the name of the engine that a new cluster begins with
  * @param transport the transport's name
@@ -29,7 +29,7 @@ import java.util.TreeMap;
  * @param engines the settings given to each engine, by its name: the cluster may change to any
  * @param dataDirectory the folder of its files
  * @param clientAddress its address for clients, {@code host:port}
- * @param frontEnds the further protocols over which it serves clients, by their names
+ * @param frontEnds the additional protocols over which it serves clients, by their names
  * @param clients how it and its clients identify each other
  * @param forwards whether it forwards calls that only the leader can answer
  * @param httpAddress the address of its pages over HTTP, {@code host:port}; empty for none

@@ -34,7 +34,7 @@ public final class NodeConfigs {
     /**
      * The config of node {@code self}.
      *
-     * @throws IllegalArgumentException if there is no such member; the message names the way out
+     * @throws IllegalArgumentException if there is no such member; the message gives advice
      */
     public static NodeConfig of(Config config, NodeId self) {
         DeploymentMode mode =
@@ -106,7 +106,10 @@ public final class NodeConfigs {
         return listen;
     }
 
-    /** The address on which to listen for callers of a member's address. */
+    /**
+     * The address to listen at for a member's address: the same, or its port on the host {@code
+     * server.bind}.
+     */
     private static String bound(Config config, String address) {
         String host = config.text(ConfigSchema.BIND);
         return host.isEmpty()
@@ -181,9 +184,9 @@ public final class NodeConfigs {
     }
 
     /**
-     * A command that one leader accepts must also be accepted by the next one. Otherwise a client
-     * that repeats the command would get an error. Earlier versions take the usual limit: only an
-     * operator raises it.
+     * The limits of keys, values and commands. Every leader must accept the same commands, or a
+     * client's retry could fail after an election. So the command limit stays at that of earlier
+     * versions unless an operator sets it.
      */
     private static KvLimits kvLimits(Config config, Settings typed, DeploymentMode mode) {
         int key = Math.toIntExact(typed.size(ConfigSchema.KEY_BYTES));
@@ -193,9 +196,9 @@ public final class NodeConfigs {
             return usual;
         }
         int given = Math.toIntExact(typed.size(ConfigSchema.COMMAND_BYTES));
-        boolean isEngines = mode == DeploymentMode.REPLICATED;
+        boolean isReplicated = mode == DeploymentMode.REPLICATED;
         return new KvLimits(
-                key, value, isEngines ? given : Math.max(given, usual.commandBytesMax()));
+                key, value, isReplicated ? given : Math.max(given, usual.commandBytesMax()));
     }
 
     private static EngineLimits engineLimits(Settings typed) {

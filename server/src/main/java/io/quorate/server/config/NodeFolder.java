@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The folder of a node's files. A note in it names the config with which the node was last started,
- * and the folder's own place at that time. This distinguishes a copy from the original.
+ * The folder of a node's files. A marker file in it records the config with which the node was last
+ * started, and the folder's own path at that time, which distinguishes a copy from the original.
  */
 public final class NodeFolder {
 
@@ -32,7 +32,7 @@ public final class NodeFolder {
         this.folder = folder;
     }
 
-    /** Whether a node that starts here begins with nothing. */
+    /** Whether the folder holds no files of a node. */
     public boolean isEmpty() {
         try (Stream<Path> files = Files.list(folder)) {
             return files.allMatch(file -> file.endsWith(LOST_AND_FOUND));
@@ -41,7 +41,10 @@ public final class NodeFolder {
         }
     }
 
-    /** The folders with files in a {@code server.data_dir} that no other config has used since. */
+    /**
+     * The non-empty node folders in a {@code server.data_dir} that were not last started with
+     * another config.
+     */
     static Map<NodeId, Path> availableTo(Path config, Path dataDirectory) {
         Map<NodeId, Path> available = new TreeMap<>();
         allIn(dataDirectory)
@@ -73,7 +76,7 @@ public final class NodeFolder {
         return nodes;
     }
 
-    /** Whether a node was started here by a version that notes it. */
+    /** Whether a node was started here by a version that writes the marker. */
     boolean hasMarker() {
         return Files.exists(marker());
     }
@@ -94,13 +97,13 @@ public final class NodeFolder {
                     ? Optional.empty()
                     : Optional.of(other);
         } catch (IOException | RuntimeException e) {
-            // No note, or one about files that are gone.
+            // There is no marker, or the paths in it no longer exist.
             return Optional.empty();
         }
     }
 
     /**
-     * Notes that a node was started here, unless it keeps no files.
+     * Writes the marker for a node that was started here, unless the node keeps no files.
      *
      * @param config its config file; the working directory if it has none
      */
@@ -113,7 +116,7 @@ public final class NodeFolder {
         try {
             Files.write(marker(), lines);
         } catch (IOException e) {
-            // The node works without the note, but cannot recognize another config then.
+            // The node works without the marker, but cannot recognize another config then.
         }
     }
 }

@@ -5,8 +5,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Environment variables with the prefix of settings that are no settings. Recognizes those that
- * other programs set, and those that are probably misspelled settings.
+ * Classifies environment variables that start with {@code QUORATE_} but name no setting: other
+ * programs set some of them, and the rest are probably misspelled settings.
  */
 final class OtherVariables {
 

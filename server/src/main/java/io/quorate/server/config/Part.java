@@ -23,7 +23,7 @@ public enum Part {
         this.prefix = prefix;
     }
 
-    /** The key that chooses it. */
+    /** The setting that selects this part's provider. */
     public String key() {
         return key;
     }

@@ -4,12 +4,18 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Absolute paths without {@code .} and {@code ..}, which lead where the system would go. */
+/**
+ * Normalizes paths as the operating system resolves them. Unlike {@link Path#normalize}, it handles
+ * {@code ..} after a symbolic link correctly.
+ */
 public final class PlainPath {
 
     private PlainPath() {}
 
-    /** The plain form of {@code path}. Links stay, unless {@code ..} follows one. */
+    /**
+     * The absolute path without {@code .} and {@code ..}. A symbolic link is resolved only if
+     * {@code ..} follows it.
+     */
     public static Path of(Path path) {
         Path absolute = path.toAbsolutePath();
         Path plain = absolute.getRoot();
@@ -29,7 +35,7 @@ public final class PlainPath {
         try {
             from = Files.isSymbolicLink(path) ? path.toRealPath() : path;
         } catch (IOException e) {
-            // The link leads nowhere, so its own place is used.
+            // The link is dangling, so its own location is used.
         }
         Path parent = from.getParent();
         return parent == null ? from : parent;

@@ -11,15 +11,15 @@ import org.tomlj.Toml;
 import org.tomlj.TomlParseResult;
 
 /**
- * A TOML file as editors save it. Its comments may have characters of any encoding; the rest must
- * be UTF-8.
+ * A TOML file, read leniently enough for what editors save. Its comments may be in any encoding;
+ * the rest must be UTF-8.
  *
  * @param text the text
  * @param parsed the parsed text
  */
 record SavedToml(String text, TomlParseResult parsed) {
 
-    /** The replacement for bytes that are no character. */
+    /** The character that decoding substitutes for invalid UTF-8. */
     private static final String UNKNOWN = "\uFFFD";
 
     /** A larger file is no config, and would take much memory. */
@@ -52,7 +52,7 @@ record SavedToml(String text, TomlParseResult parsed) {
         return new SavedToml(text, Toml.parse(text));
     }
 
-    /** The first line that has one before its remark. */
+    /** The number of the first line with invalid UTF-8 outside a comment. */
     private long lineWithUnknown() {
         return 1
                 + text.lines()

@@ -49,7 +49,7 @@ final class SecurityChecks {
         checkAdmin(insecure);
     }
 
-    /** Whether a value is a token, where the name of its file belongs. */
+    /** Whether a setting that takes a file name was given a token instead. */
     static boolean isMisplacedToken(String key, String value) {
         return List.of(ConfigSchema.USERS, ConfigSchema.NODE_TOKEN_FILE).contains(key)
                 && TokenText.isToken(value);
@@ -96,14 +96,14 @@ final class SecurityChecks {
         if (!standalone && !isKnown) {
             mistake.accept(
                     ConfigSchema.USERS,
-                    "lets no node ask another one: give them certificates, with "
+                    "lets no node call another one: give them certificates, with "
                             + ConfigSchema.TLS_TRUST
                             + ", or a token, with "
                             + ConfigSchema.NODE_TOKEN_FILE);
         }
         if (insecure && !isGiven(ConfigSchema.TLS_CERTIFICATE)) {
             warning.accept(
-                    "tokens are sent as plain text, and can be read on the way: "
+                    "tokens are sent as plain text, and can be read in transit: "
                             + ConfigSchema.USERS
                             + " without "
                             + ConfigSchema.TLS_CERTIFICATE);
@@ -118,7 +118,7 @@ final class SecurityChecks {
                     ConfigSchema.ADMIN,
                     "lets everybody who reaches the node change its cluster; take \"local\", name "
                             + ConfigSchema.USERS
-                            + ", or say "
+                            + ", or set "
                             + ConfigSchema.INSECURE
                             + " = true if that is meant");
         }

@@ -14,7 +14,7 @@ public final class Similar {
         Optional<String> best = Optional.empty();
         int bestDistance = Math.max(2, word.length() / 4) + 1;
         for (String candidate : new TreeSet<>(known)) {
-            // The right name in the wrong section is as good as one wrong letter.
+            // The right name in the wrong section counts as one wrong letter.
             int distance = last(candidate).equals(last(word)) ? 1 : distance(word, candidate);
             if (distance < bestDistance) {
                 best = Optional.of(candidate);
@@ -28,7 +28,7 @@ public final class Similar {
         return key.substring(key.lastIndexOf('.') + 1);
     }
 
-    /** The number of letters to change, add or remove to turn one word into the other. */
+    /** The Levenshtein distance between two words. */
     private static int distance(String a, String b) {
         int[] previous = new int[b.length() + 1];
         for (int j = 0; j <= b.length(); j++) {

@@ -20,7 +20,7 @@ final class DigestThread implements Executor, NodeService {
         thread.execute(task);
     }
 
-    /** Aborts the digest in progress, before the store closes. */
+    /** Waits for the digest in progress, which must end before the store closes. */
     @Override
     public void stop() {
         thread.shutdownNow();

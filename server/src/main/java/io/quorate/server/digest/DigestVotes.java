@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The digests that the voters of a group have at one position. A single one proves nothing, not
- * even that of this replica.
+ * The digests that the voters of a group have at one position. Only a majority counts; this
+ * replica's own digest has no extra weight.
  *
  * @param voters the number of voters
  * @param digests the digests of those voters that have one, in no particular order

@@ -10,9 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Wraps a state machine, and takes a digest of its state at each fixed position (a multiple of the
- * interval). It splits batches of decisions there. A fixed position may have no decision of its
- * own.
+ * Wraps a state machine, and takes a digest of its state at each digest position, which is a
+ * multiple of the interval. It splits batches of decisions at these positions. A digest position
+ * need not hold a command.
  */
 final class DigestedStateMachine implements StateMachine {
 
@@ -20,17 +20,17 @@ final class DigestedStateMachine implements StateMachine {
     private final StateDigests digests;
     private final long interval;
 
-    /** The last fixed position that was passed. */
-    private long done;
+    /** The last digest position that the state has reached. */
+    private long lastDigestPosition;
 
     DigestedStateMachine(StateMachine machine, StateDigests digests) {
         this.machine = machine;
         this.digests = digests;
         this.interval = digests.interval();
-        this.done = fixedUpTo(machine.lastApplied());
+        this.lastDigestPosition = digestPositionUpTo(machine.lastApplied());
     }
 
-    private long fixedUpTo(long position) {
+    private long digestPositionUpTo(long position) {
         return position - position % interval;
     }
 
@@ -45,8 +45,8 @@ final class DigestedStateMachine implements StateMachine {
         int from = 0;
         while (from < decisions.size()) {
             long before = decisions.get(from).position() - 1;
-            settled(before);
-            long next = fixedUpTo(before) + interval;
+            digestIfDue(before);
+            long next = digestPositionUpTo(before) + interval;
             int to = from;
             while (to < decisions.size() && decisions.get(to).position() <= next) {
                 to++;
@@ -54,23 +54,23 @@ final class DigestedStateMachine implements StateMachine {
             results.addAll(machine.apply(decisions.subList(from, to)));
             from = to;
         }
-        settled(machine.lastApplied());
+        digestIfDue(machine.lastApplied());
         return results;
     }
 
-    /** Called when everything up to {@code position} is applied. */
-    private void settled(long position) {
-        long fixed = fixedUpTo(position);
-        if (fixed > done && fixed >= machine.lastApplied()) {
-            done = fixed;
-            machine.skipTo(fixed);
-            digests.reached(fixed);
+    /** Takes a digest if one is due, now that everything up to {@code position} is applied. */
+    private void digestIfDue(long position) {
+        long due = digestPositionUpTo(position);
+        if (due > lastDigestPosition && due >= machine.lastApplied()) {
+            lastDigestPosition = due;
+            machine.skipTo(due);
+            digests.reached(due);
         }
     }
 
     @Override
     public void skipTo(long position) {
-        settled(position);
+        digestIfDue(position);
         machine.skipTo(position);
     }
 
@@ -82,7 +82,7 @@ final class DigestedStateMachine implements StateMachine {
     @Override
     public void restore(long position, InputStream in) throws IOException {
         machine.restore(position, in);
-        done = fixedUpTo(position);
+        lastDigestPosition = digestPositionUpTo(position);
     }
 
     @Override

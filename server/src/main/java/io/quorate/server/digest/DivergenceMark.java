@@ -29,22 +29,22 @@ public final class DivergenceMark {
     }
 
     /** Writes the file durably. */
-    public void set(ConsensusError.Diverged why) throws IOException {
+    public void set(ConsensusError.Diverged divergence) throws IOException {
         DurableFiles.createDirectories(directory);
         DurableFiles.write(
                 file,
                 "%s=%s\n%s=%s\n%s=%s\n"
                         .formatted(
                                 POSITION,
-                                why.position(),
+                                divergence.position(),
                                 OWN,
-                                why.own().toHex(),
+                                divergence.own().toHex(),
                                 MAJORITY,
-                                why.majority().toHex()));
+                                divergence.majority().toHex()));
     }
 
     /**
-     * Why the state must not be served; empty if it may be.
+     * The recorded divergence; empty if there is none, and the state may be served.
      *
      * @throws UncheckedIOException if the file cannot be read
      */
@@ -53,17 +53,17 @@ public final class DivergenceMark {
             return Optional.empty();
         }
         try {
-            Properties said = new Properties();
-            said.load(new StringReader(Files.readString(file)));
+            Properties fields = new Properties();
+            fields.load(new StringReader(Files.readString(file)));
             return Optional.of(
                     new ConsensusError.Diverged(
-                            Long.parseLong(said.getProperty(POSITION, "0")),
-                            hex(said.getProperty(OWN, "")),
-                            hex(said.getProperty(MAJORITY, ""))));
+                            Long.parseLong(fields.getProperty(POSITION, "0")),
+                            hex(fields.getProperty(OWN, "")),
+                            hex(fields.getProperty(MAJORITY, ""))));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + file, e);
         } catch (IllegalArgumentException e) {
-            // A crash cut the file short, but the state has diverged all the same.
+            // A crash truncated the file, but its existence still proves the divergence.
             return Optional.of(new ConsensusError.Diverged(0, Bytes.EMPTY, Bytes.EMPTY));
         }
     }

@@ -30,8 +30,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replaces the state of a stopped node by that of another replica. Its log and its promises to its
- * peers do not change; its old state is set aside.
+ * Replaces the state of a stopped node with that of another replica. The node's log and votes do
+ * not change, and its old store is renamed and kept.
  */
 public final class Rebuild {
 
@@ -54,11 +54,11 @@ public final class Rebuild {
      *
      * @return the position of the new state
      * @throws io.quorate.api.ConsensusException if the node could not start with any state, since
-     *     its log is damaged or it runs already
+     *     its log is damaged or it is already running
      * @throws IllegalStateException if no other member provides its state; the message says why
      */
     public static long prepare(NodeConfig config) {
-        requireWholeLog(config);
+        requireIntactLog(config);
         Rebuild rebuild = new Rebuild(config.dataDirectory());
         StringBuilder problems = new StringBuilder();
         for (Member member : config.members()) {
@@ -91,8 +91,8 @@ public final class Rebuild {
                         + (problems.length() == 0 ? ": there is none" : problems));
     }
 
-    /** A state does not replace the promises in the log. */
-    private static void requireWholeLog(NodeConfig config) {
+    /** Checks that the log is intact, since a fetched state cannot replace the votes in it. */
+    private static void requireIntactLog(NodeConfig config) {
         StorageProvider storages = Providers.storages().named(config.storage());
         Path log = config.dataDirectory().resolve(NodeConfig.CONSENSUS_FOLDER);
         if (!storages.survivesProcess() || !Files.isDirectory(log)) {
@@ -197,14 +197,16 @@ public final class Rebuild {
         if (machine instanceof RebuiltStateMachine rebuilt) {
             rebuilt.engineStarted();
             long received = position().orElse(0L);
-            // During a change of engines this request takes no snapshot; the next engine takes one.
+            // During a change of engine the request below takes no snapshot, so also listen
+            // for the one that the next engine takes.
             engine.addListener(
                     event -> {
                         if (event.kind() == EngineEvent.Kind.SNAPSHOT_TAKEN) {
                             doneIf(event.position() >= received);
                         }
                     });
-            rebuilt.onceMet(() -> engine.snapshot().thenAccept(taken -> doneIf(taken >= received)));
+            rebuilt.onCaughtUp(
+                    () -> engine.snapshot().thenAccept(taken -> doneIf(taken >= received)));
         }
     }
 

@@ -13,18 +13,19 @@ import java.util.List;
 
 /**
  * A state machine whose state came from another replica, and is ahead of this node's log. Until the
- * log has caught up, its decisions are in the state already, and this node's own snapshots are
- * ignored.
+ * log has caught up with the state, it skips the log's decisions and this node's own snapshots,
+ * which the state already contains.
  *
- * <p>Invariant: {@link #lastApplied} follows the log from 0 up until it reaches the state.
+ * <p>Invariant: until then, {@link #lastApplied} reports the position that the log has reached,
+ * starting at 0.
  */
 public final class RebuiltStateMachine implements StateMachine {
 
     private final StateMachine machine;
-    private Runnable whenMet = () -> {};
+    private Runnable whenCaughtUp = () -> {};
     private volatile boolean started;
-    private long behind;
-    private volatile boolean met;
+    private long logPosition;
+    private volatile boolean caughtUp;
 
     /** Wraps {@code machine}, whose state is that of another replica. */
     public RebuiltStateMachine(StateMachine machine) {
@@ -32,37 +33,37 @@ public final class RebuiltStateMachine implements StateMachine {
     }
 
     /** Sets the action that runs once when the log has reached the state. */
-    public synchronized void onceMet(Runnable action) {
-        whenMet = action;
-        if (met) {
+    public synchronized void onCaughtUp(Runnable action) {
+        whenCaughtUp = action;
+        if (caughtUp) {
             action.run();
         }
     }
 
-    /** Called when the engine has started: further snapshots come from other replicas. */
+    /** Called when the engine has started: all later snapshots come from other replicas. */
     public void engineStarted() {
         started = true;
     }
 
     @Override
     public long lastApplied() {
-        return met ? machine.lastApplied() : behind;
+        return caughtUp ? machine.lastApplied() : logPosition;
     }
 
     @Override
     public List<Bytes> apply(List<Decision> decisions) {
-        if (met) {
+        if (caughtUp) {
             return machine.apply(decisions);
         }
-        long held = machine.lastApplied();
-        int known = 0;
-        while (known < decisions.size() && decisions.get(known).position() <= held) {
-            known++;
+        long statePosition = machine.lastApplied();
+        int skipped = 0;
+        while (skipped < decisions.size() && decisions.get(skipped).position() <= statePosition) {
+            skipped++;
         }
         // No client waits for these results: they were decided before this node started.
-        List<Bytes> results = new ArrayList<>(Collections.nCopies(known, Bytes.EMPTY));
-        if (known < decisions.size()) {
-            results.addAll(machine.apply(decisions.subList(known, decisions.size())));
+        List<Bytes> results = new ArrayList<>(Collections.nCopies(skipped, Bytes.EMPTY));
+        if (skipped < decisions.size()) {
+            results.addAll(machine.apply(decisions.subList(skipped, decisions.size())));
         }
         moveTo(decisions.get(decisions.size() - 1).position());
         return results;
@@ -70,32 +71,34 @@ public final class RebuiltStateMachine implements StateMachine {
 
     @Override
     public void skipTo(long position) {
-        if (met || position > machine.lastApplied()) {
+        if (caughtUp || position > machine.lastApplied()) {
             machine.skipTo(position);
         }
         moveTo(position);
     }
 
     private synchronized void moveTo(long position) {
-        behind = Math.max(behind, position);
-        if (!met && behind >= machine.lastApplied()) {
-            met = true;
-            whenMet.run();
+        logPosition = Math.max(logPosition, position);
+        if (!caughtUp && logPosition >= machine.lastApplied()) {
+            caughtUp = true;
+            whenCaughtUp.run();
         }
     }
 
     @Override
     public StateSnapshot prepareSnapshot() {
-        return met
+        return caughtUp
                 ? machine.prepareSnapshot()
                 : new UnavailableSnapshot(
-                        behind,
-                        "the rebuilt state is ahead of position " + behind + "; try again later");
+                        logPosition,
+                        "the rebuilt state is ahead of position "
+                                + logPosition
+                                + "; try again later");
     }
 
     @Override
     public void restore(long position, InputStream in) throws IOException {
-        if (met || position > machine.lastApplied()) {
+        if (caughtUp || position > machine.lastApplied()) {
             if (!started) {
                 throw new IOException(
                         "the state that this node was given, at position "

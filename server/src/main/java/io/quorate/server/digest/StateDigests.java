@@ -19,11 +19,11 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Digests of a replica's state at positions that are the same on every replica: multiples of an
- * interval. The thread that applies takes a view of the state, and another one reads it.
+ * interval. The apply thread takes a view of the state, and a worker hashes it.
  *
- * <p>Reading takes at most a fiftieth of the time: if it takes longer, only each second, fourth,
- * eighth ... multiple is used. Slow and fast replicas still have positions in common, since every
- * position of a coarser step is also one of each finer step.
+ * <p>Hashing may use at most 2 % of the time. If it needs more, only every second, fourth, eighth
+ * ... multiple is used. Slow and fast replicas still have positions in common, since every position
+ * of a coarser step is also one of each finer step.
  */
 final class StateDigests {
 
@@ -51,7 +51,7 @@ final class StateDigests {
     /** The number of intervals between two digests: a power of two. */
     private long step = 1;
 
-    private long begunNanos;
+    private long startNanos;
     private volatile long tookNanos;
     private volatile boolean busy;
 
@@ -60,7 +60,7 @@ final class StateDigests {
      *
      * @param interval in positions, from 1 up
      * @param state takes a view of the present state
-     * @param worker reads states, one after the other
+     * @param worker hashes states, one after the other
      * @param nanoTime the clock, as {@link System#nanoTime}
      */
     StateDigests(
@@ -69,20 +69,22 @@ final class StateDigests {
         this.state = state;
         this.worker = worker;
         this.nanoTime = nanoTime;
-        this.begunNanos = nanoTime.getAsLong();
+        this.startNanos = nanoTime.getAsLong();
     }
 
     long interval() {
         return interval;
     }
 
-    /** Called by the thread that applies at each multiple of the interval. */
+    /**
+     * Starts a digest if one is due. The apply thread calls it at each multiple of the interval.
+     */
     void reached(long position) {
         if (position % (interval * step) != 0) {
             return;
         }
         long now = nanoTime.getAsLong();
-        long idle = now - begunNanos;
+        long idle = now - startNanos;
         if (busy || idle < IDLE_PARTS * tookNanos) {
             step = Math.min(2 * step, STEP_MAX);
             return;
@@ -90,21 +92,21 @@ final class StateDigests {
         if (step > 1 && idle > 4 * IDLE_PARTS * tookNanos) {
             step /= 2;
         }
-        begunNanos = now;
+        startNanos = now;
         busy = true;
-        StateSnapshot held = state.get();
+        StateSnapshot view = state.get();
         try {
-            worker.execute(() -> read(position, held));
+            worker.execute(() -> hash(position, view));
         } catch (RejectedExecutionException e) {
             LOG.debug("no digest at position {}: the node is closing", position, e);
-            held.close();
+            view.close();
         }
     }
 
-    private void read(long position, StateSnapshot held) {
-        try (held) {
-            Bytes digest = of(held);
-            tookNanos = nanoTime.getAsLong() - begunNanos;
+    private void hash(long position, StateSnapshot view) {
+        try (view) {
+            Bytes digest = of(view);
+            tookNanos = nanoTime.getAsLong() - startNanos;
             keep(position, digest);
         } catch (IOException | RuntimeException e) {
             LOG.warn("no digest at position {}: the state could not be read", position, e);
@@ -113,10 +115,10 @@ final class StateDigests {
         }
     }
 
-    private static Bytes of(StateSnapshot held) throws IOException {
+    private static Bytes of(StateSnapshot view) throws IOException {
         Hasher sha256 = Hashing.sha256().newHasher();
         OutputStream out = new BufferedOutputStream(Funnels.asOutputStream(sha256), BUFFER_BYTES);
-        held.writeTo(out);
+        view.writeTo(out);
         out.flush();
         return Bytes.wrap(sha256.hash().asBytes());
     }

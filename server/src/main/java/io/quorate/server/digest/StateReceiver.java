@@ -17,37 +17,37 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Receives the state of another replica, piece by piece. */
+/** Receives the state of another replica, chunk by chunk. */
 final class StateReceiver implements KvSink<StateReply> {
 
-    private static final int PIECES_MAX = 8;
-    private static final int SILENCE_SECONDS = 60;
+    private static final int CHUNKS_MAX = 8;
+    private static final int TIMEOUT_SECONDS = 60;
 
     /**
      * An event of the stream.
      *
-     * @param piece null at the end
-     * @param failure null if it ended well
+     * @param chunk null at the end of the stream
+     * @param failure null unless the stream failed
      */
-    private record Arrival(@Nullable StateReply piece, @Nullable KvFailure failure) {}
+    private record Arrival(@Nullable StateReply chunk, @Nullable KvFailure failure) {}
 
     private final LinkedBlockingQueue<Arrival> arrivals = new LinkedBlockingQueue<>();
 
     /**
      * Writes a state to a file.
      *
-     * @return its position; empty if there was none
-     * @throws KvFailure if the other side says so, or says nothing
+     * @return the position of the state; empty if no chunk arrived
+     * @throws KvFailure if the sender reports an error, or sends nothing within the timeout
      */
     Optional<Long> receive(KvConnection connection, FileChannel out) throws IOException {
         KvStream stream =
                 connection.open(
-                        KvMethod.STATE, StateRequest.getDefaultInstance(), PIECES_MAX, this);
+                        KvMethod.STATE, StateRequest.getDefaultInstance(), CHUNKS_MAX, this);
         try {
             Optional<Long> position = Optional.empty();
-            for (StateReply piece = next(); piece != null; piece = next()) {
-                position = Optional.of(piece.getPosition());
-                ByteBuffer bytes = piece.getPiece().asReadOnlyByteBuffer();
+            for (StateReply chunk = next(); chunk != null; chunk = next()) {
+                position = Optional.of(chunk.getPosition());
+                ByteBuffer bytes = chunk.getPiece().asReadOnlyByteBuffer();
                 while (bytes.hasRemaining()) {
                     out.write(bytes);
                 }
@@ -62,7 +62,7 @@ final class StateReceiver implements KvSink<StateReply> {
     private @Nullable StateReply next() throws IOException {
         Arrival arrival;
         try {
-            arrival = arrivals.poll(SILENCE_SECONDS, TimeUnit.SECONDS);
+            arrival = arrivals.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted");
@@ -73,7 +73,7 @@ final class StateReceiver implements KvSink<StateReply> {
         if (arrival.failure() != null) {
             throw arrival.failure();
         }
-        return arrival.piece();
+        return arrival.chunk();
     }
 
     @Override

@@ -26,7 +26,7 @@ final class DataFiles {
         Sum sum = new Sum();
         for (Path folder : folders) {
             if (Files.isDirectory(folder)) {
-                // It may be a link to another disk.
+                // The folder may be a symbolic link to another disk.
                 Files.walkFileTree(folder.toRealPath(), sum);
             }
         }

@@ -77,7 +77,7 @@ public final class DiskFullGuard implements NodeService, NodeInfoPart {
     private Disk diskOf(NodeId voter, EngineStatus status) {
         Optional<Boolean> isFull =
                 voter.equals(status.node()) ? Optional.of(disk.isFull()) : peers.isDiskFull(voter);
-        return isFull.map(full -> full ? Disk.FULL : Disk.ROOM).orElse(Disk.UNKNOWN);
+        return isFull.map(full -> full ? Disk.FULL : Disk.HAS_SPACE).orElse(Disk.UNKNOWN);
     }
 
     private static long matched(EngineStatus status, NodeId voter) {
@@ -89,7 +89,7 @@ public final class DiskFullGuard implements NodeService, NodeInfoPart {
     }
 
     private void transferTo(NodeId successor, NodeId self) {
-        LOG.info("node {} lets node {} lead, which has room for writes", self, successor);
+        LOG.info("node {} lets node {} lead, which has disk space for writes", self, successor);
         transfer =
                 engine.transferLeadership(successor)
                         .toCompletableFuture()

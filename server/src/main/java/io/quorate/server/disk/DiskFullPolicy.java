@@ -10,20 +10,19 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /**
- * The decision of a leader about writes while disks are full.
+ * What a leader does about full disks: accept writes, refuse them, or transfer leadership.
  *
- * @param refusal the reason why it refuses them; empty if it accepts them
- * @param successor the voter that should lead instead, since it can accept them; empty if none
- *     should
+ * @param refusal the error with which it refuses writes; empty if it accepts them
+ * @param successor a voter with free space to which it transfers leadership; empty for no transfer
  */
 record DiskFullPolicy(Optional<ConsensusError> refusal, Optional<NodeId> successor) {
 
-    private static final DiskFullPolicy ALL =
+    private static final DiskFullPolicy ACCEPT_WRITES =
             new DiskFullPolicy(Optional.empty(), Optional.empty());
 
-    /** The disk of a voter, according to its last answer. */
+    /** The state of a voter's disk, according to its last report. */
     enum Disk {
-        ROOM,
+        HAS_SPACE,
         FULL,
         UNKNOWN
     }
@@ -32,8 +31,8 @@ record DiskFullPolicy(Optional<ConsensusError> refusal, Optional<NodeId> success
     record Voter(NodeId id, Disk disk) {}
 
     /**
-     * Decides for the leader {@code self}. Writes continue as long as a majority may have room: a
-     * voter that does not answer counts as not full.
+     * Decides for the leader {@code self}. Writes continue as long as a majority may have free
+     * space: a voter without a recent report counts as not full.
      *
      * @param matched the last position that the log of a voter is known to have
      */
@@ -43,13 +42,13 @@ record DiskFullPolicy(Optional<ConsensusError> refusal, Optional<NodeId> success
         for (Voter voter : voters) {
             if (voter.disk() == Disk.FULL) {
                 full.add(voter.id());
-            } else if (voter.disk() == Disk.ROOM) {
+            } else if (voter.disk() == Disk.HAS_SPACE) {
                 free.add(voter.id());
             }
         }
         boolean majority = voters.size() - full.size() > voters.size() / 2;
         if (majority && !full.contains(self)) {
-            return ALL;
+            return ACCEPT_WRITES;
         }
         Optional<NodeId> successor =
                 majority ? free.stream().max(Comparator.comparingLong(matched)) : Optional.empty();
@@ -64,6 +63,6 @@ record DiskFullPolicy(Optional<ConsensusError> refusal, Optional<NodeId> success
                 (full.size() == 1 ? "node " : "nodes ")
                         + nodes
                         + (full.size() == 1 ? " has" : " have")
-                        + " no room for writes; reads go on, and writes as soon as there is room");
+                        + " no disk space for writes; reads continue, and writes resume once there is space");
     }
 }

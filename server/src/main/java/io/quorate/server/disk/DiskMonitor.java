@@ -6,7 +6,7 @@ import io.quorate.api.StorageProvider;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.Part;
-import io.quorate.server.disk.Reserve.Room;
+import io.quorate.server.disk.Reserve.Space;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.status.StatusPart;
 import io.quorate.server.thread.Scheduler;
@@ -25,14 +25,14 @@ public final class DiskMonitor implements LocalDisk, NodeService, StatusPart {
     /** The period for summing the sizes of the data files, of which there may be many. */
     private static final long DATA_PERIOD_MILLIS = 10_000;
 
-    /** The setting of a storage that keeps its log in files of this size. */
+    /** The name of the setting for the size of a log segment, in the storages that have it. */
     private static final String SEGMENT_BYTES = "segment_bytes";
 
     private final NodeConfig config;
     private final Scheduler scheduler;
     private final Reserve reserve;
     private final DataFiles data;
-    private volatile Room room = Room.UNLIMITED;
+    private volatile Space space = Space.UNLIMITED;
     private volatile OptionalLong dataBytes = OptionalLong.empty();
 
     /**
@@ -47,7 +47,7 @@ public final class DiskMonitor implements LocalDisk, NodeService, StatusPart {
         check(reserve::open);
     }
 
-    /** The space that the log needs at once to continue; 0 if it is not on a disk. */
+    /** The size of a log segment, which the log allocates all at once; 0 if it is not on a disk. */
     private static long segmentBytes(NodeConfig config) {
         StorageProvider provider = Providers.storages().named(config.storage());
         Settings settings = Settings.of(provider, config.settingsOf(Part.STORAGE));
@@ -62,20 +62,20 @@ public final class DiskMonitor implements LocalDisk, NodeService, StatusPart {
 
     @Override
     public boolean isFull() {
-        return room.full();
+        return space.full();
     }
 
     /** Why this node should not take on work that needs space; empty if it has space. */
     public Optional<String> lackOfSpace() {
-        Room now = room;
+        Space now = space;
         return now.full()
-                ? Optional.of("has a full disk: " + now.figures() + "; make room first")
+                ? Optional.of("has a full disk: " + now.figures() + "; free some space first")
                 : Optional.empty();
     }
 
     @Override
     public void addTo(StatusReply.Builder status) {
-        Room now = room;
+        Space now = space;
         if (now.full()) {
             StatusPart.explain(status, "its disk is full: " + now.figures());
         }
@@ -92,32 +92,32 @@ public final class DiskMonitor implements LocalDisk, NodeService, StatusPart {
     }
 
     private interface Check {
-        Room run() throws IOException;
+        Space run() throws IOException;
     }
 
     private void check(Check check) {
-        Room before = room;
+        Space before = space;
         try {
-            room = check.run();
+            space = check.run();
         } catch (IOException e) {
             LOG.warn("node {} cannot check its disk: {}", config.self(), e.toString());
         }
-        logChange(before, room);
+        logChange(before, space);
     }
 
-    private void logChange(Room before, Room now) {
+    private void logChange(Space before, Space now) {
         if (now.full() && !before.full()) {
             LOG.error(
-                    "node {} has no room for writes: in {} {}; reads go on, and writes as soon as"
-                            + " there is room",
+                    "node {} has no disk space for writes: in {} {}; reads continue, and writes"
+                            + " resume once there is space",
                     config.self(),
                     config.dataDirectory(),
                     now.figures());
         } else if (!now.full() && before.full()) {
-            LOG.info("node {} has room for writes again", config.self());
+            LOG.info("node {} has disk space for writes again", config.self());
         } else if (now.low() && !before.low()) {
             LOG.warn(
-                    "node {} will soon have no room for writes: in {} {}",
+                    "node {} will soon have no disk space for writes: in {} {}",
                     config.self(),
                     config.dataDirectory(),
                     now.figures());

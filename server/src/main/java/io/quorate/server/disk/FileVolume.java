@@ -7,7 +7,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,25 +14,28 @@ import java.util.SplittableRandom;
 
 /**
  * The file systems of a node's log and store, which may be on different disks: the one with the
- * least room counts. The kept file is in the node's folder.
+ * least free space counts. The reserve file is in the node's folder.
  */
 final class FileVolume implements Volume {
 
     private static final String NAME = "reserve";
     private static final String DEVICE = "unix:dev";
-    private static final int PIECE_BYTES = 1 << 20;
+    private static final int CHUNK_BYTES = 1 << 20;
 
     private final Path folder;
-    private final List<Path> written;
+    private final List<Path> dataFolders;
     private final Path file;
 
-    /** By folder, whether it is on the file's disk. A folder in use does not change its disk. */
+    /**
+     * For each folder, whether it is on the same disk as the reserve file. Cached, since a folder
+     * in use does not move.
+     */
     private final Map<Path, Boolean> besideFile = new HashMap<>();
 
-    /** A node's folder, which may be absent: then it has no size. */
+    /** Creates the volume of a node's folder. While the folder does not exist, the size is 0. */
     FileVolume(Path folder) {
         this.folder = folder;
-        this.written =
+        this.dataFolders =
                 List.of(
                         folder.resolve(NodeConfig.CONSENSUS_FOLDER),
                         folder.resolve(NodeConfig.STORE_FOLDER));
@@ -41,16 +43,14 @@ final class FileVolume implements Volume {
     }
 
     /** The folders whose file systems report their size; others report 0. */
-    private List<Path> known() {
-        List<Path> known = new ArrayList<>(written);
-        known.removeIf(path -> path.toFile().getTotalSpace() == 0);
-        return known;
+    private List<Path> withKnownSize() {
+        return dataFolders.stream().filter(path -> path.toFile().getTotalSpace() > 0).toList();
     }
 
     @Override
     public long sizeBytes() {
         long least = 0;
-        for (Path path : written) {
+        for (Path path : dataFolders) {
             long size = path.toFile().getTotalSpace();
             if (size > 0 && (least == 0 || size < least)) {
                 least = size;
@@ -62,16 +62,16 @@ final class FileVolume implements Volume {
     @Override
     public long freeBytes() throws IOException {
         long least = Long.MAX_VALUE;
-        for (Path path : known()) {
-            long kept = isBesideFile(path) ? keptBytes() : 0;
-            least = Math.min(least, Math.min(usable(path), Long.MAX_VALUE - kept) + kept);
+        for (Path path : withKnownSize()) {
+            long reserved = isBesideFile(path) ? reservedBytes() : 0;
+            least = Math.min(least, Math.min(usable(path), Long.MAX_VALUE - reserved) + reserved);
         }
         return least;
     }
 
     @Override
     public long usableBytes() throws IOException {
-        for (Path path : known()) {
+        for (Path path : withKnownSize()) {
             if (isBesideFile(path)) {
                 return usable(path);
             }
@@ -79,7 +79,10 @@ final class FileVolume implements Volume {
         return 0;
     }
 
-    /** Asks a second time after a 0: a file system that fails to answer also reports 0. */
+    /**
+     * The usable bytes at a path. Retries once after 0, which Java also returns if the system call
+     * fails.
+     */
     static long usable(Path path) {
         long bytes = path.toFile().getUsableSpace();
         return bytes == 0 ? path.toFile().getUsableSpace() : bytes;
@@ -95,20 +98,20 @@ final class FileVolume implements Volume {
     }
 
     @Override
-    public long keptBytes() {
+    public long reservedBytes() {
         return file.toFile().length();
     }
 
-    /** Random bytes, since a file system may store others in less room. */
+    /** Appends random bytes, which a compressing file system cannot store in less space. */
     @Override
-    public void keep(long moreBytes) throws IOException {
-        byte[] piece = new byte[PIECE_BYTES];
-        SplittableRandom random = new SplittableRandom(keptBytes());
+    public void reserve(long moreBytes) throws IOException {
+        byte[] chunk = new byte[CHUNK_BYTES];
+        SplittableRandom random = new SplittableRandom(reservedBytes());
         try (FileChannel out =
                 FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
-            for (long left = moreBytes; left > 0; left -= piece.length) {
-                random.nextBytes(piece);
-                out.write(ByteBuffer.wrap(piece, 0, (int) Math.min(left, piece.length)));
+            for (long left = moreBytes; left > 0; left -= chunk.length) {
+                random.nextBytes(chunk);
+                out.write(ByteBuffer.wrap(chunk, 0, (int) Math.min(left, chunk.length)));
             }
         }
     }

@@ -7,11 +7,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reserves room on the disk from the beginning, and decides when clients may no longer write. The
- * remaining writes of a node fit into the reserve: earlier decisions, votes, and merged files.
+ * Reserves disk space in advance, and decides when the disk is too full for clients' writes. What
+ * the node must still write after that fits into the reserve: commands already committed, votes,
+ * and compactions.
  *
- * <p>Other programs may fill the disk too, and at once. So the reserve is a file. It is removed
- * when little other room is left, and created again when there is room. Used by one thread.
+ * <p>Other programs may fill the disk too, and suddenly. So the reserve is a ballast file, which is
+ * deleted when little other space is left, and created again when there is enough. Used by one
+ * thread.
  */
 final class Reserve {
 
@@ -19,8 +21,8 @@ final class Reserve {
 
     private static final long BYTES_MAX = 128L << 20;
 
-    /** On a small disk the reserve is this part of it. */
-    private static final int PART = 10;
+    /** The reserve takes at most one part in this many of the disk. */
+    private static final int DISK_DIVISOR = 10;
 
     /** The growth of the reserve at one check, small enough not to slow down clients. */
     private static final long STEP_BYTES = 8L << 20;
@@ -28,10 +30,10 @@ final class Reserve {
     private static final long LOW_BYTES_MAX = 10L << 30;
 
     /**
-     * The number of checks without an attempt after a failure. A quota may have no room for a
-     * reserve.
+     * The number of checks to wait before growing the file again after a failure. A quota may leave
+     * no space for a reserve.
      */
-    private static final int PAUSE = 3_600;
+    private static final int CHECKS_AFTER_FAILURE = 3_600;
 
     /**
      * The state of the disk at one check.
@@ -42,12 +44,12 @@ final class Reserve {
      * @param full whether clients may not write
      * @param low whether an operator should act soon
      */
-    record Room(long sizeBytes, long freeBytes, long neededBytes, boolean full, boolean low) {
+    record Space(long sizeBytes, long freeBytes, long neededBytes, boolean full, boolean low) {
 
-        /** A node that stores nothing on its disk. */
-        static final Room UNLIMITED = new Room(0, 0, 0, false, false);
+        /** The result for a node that stores nothing on disk. */
+        static final Space UNLIMITED = new Space(0, 0, 0, false, false);
 
-        /** How much is left and needed, as the end of a sentence. */
+        /** The free and the needed space, as a phrase for messages. */
         String figures() {
             return String.format(
                     Locale.ROOT,
@@ -60,10 +62,10 @@ final class Reserve {
     private final Volume volume;
     private final long segmentBytes;
     private boolean full;
-    private int pause;
+    private int checksToWait;
 
     /**
-     * @param segmentBytes the room that the log needs at once to continue
+     * @param segmentBytes the size of a log segment, which the log allocates all at once
      */
     Reserve(Volume volume, long segmentBytes) {
         this.volume = volume;
@@ -74,59 +76,62 @@ final class Reserve {
      * Checks the disk before the node opens its files, which needs the reserve on a full disk.
      * Creates no reserve: the folder may belong to another node.
      */
-    Room open() throws IOException {
-        // This check counts as one of them.
-        pause = 2;
+    Space open() throws IOException {
+        // This check uses up one of the two, so only the next one may grow the reserve.
+        checksToWait = 2;
         return check();
     }
 
     /** Checks the disk, and enlarges or removes the reserve. */
-    Room check() throws IOException {
+    Space check() throws IOException {
         long size = volume.sizeBytes();
         if (size == 0) {
-            return Room.UNLIMITED;
+            return Space.UNLIMITED;
         }
         long wanted = wantedBytes(size);
         long free = volume.freeBytes();
         long needed = wanted + Math.max(wanted, segmentBytes);
-        // More than that to begin again, or a file that comes and goes would change it each time.
+        // Hysteresis: without it, a temporary file would switch writes off and on.
         needed += full ? wanted / 2 : 0;
         full = free < needed;
-        long low = Math.max(2 * needed, Math.min(LOW_BYTES_MAX, size / PART));
+        long low = Math.max(2 * needed, Math.min(LOW_BYTES_MAX, size / DISK_DIVISOR));
         adjust(wanted);
-        return new Room(size, free, needed, full, free < low);
+        return new Space(size, free, needed, full, free < low);
     }
 
-    /** The whole reserve on a disk of this size. */
+    /** The full size of the reserve on a disk of this size. */
     static long wantedBytes(long sizeBytes) {
-        return Math.min(BYTES_MAX, sizeBytes / PART);
+        return Math.min(BYTES_MAX, sizeBytes / DISK_DIVISOR);
     }
 
-    /** The result of the check is valid even if the file cannot be changed. */
+    /**
+     * Grows or deletes the reserve file. A failure is only logged, since the check's result stays
+     * valid.
+     */
     private void adjust(long wanted) {
-        pause = Math.max(0, pause - 1);
+        checksToWait = Math.max(0, checksToWait - 1);
         long least = Math.max(wanted / 2, segmentBytes);
         try {
             long usable = volume.usableBytes();
-            long kept = volume.keptBytes();
-            if (kept > 0 && usable < least) {
+            long reserved = volume.reservedBytes();
+            if (reserved > 0 && usable < least) {
                 volume.release();
-            } else if (pause == 0 && kept < wanted && usable - STEP_BYTES >= 2 * least) {
-                keep(Math.min(STEP_BYTES, wanted - kept));
+            } else if (checksToWait == 0 && reserved < wanted && usable - STEP_BYTES >= 2 * least) {
+                reserve(Math.min(STEP_BYTES, wanted - reserved));
             }
         } catch (IOException e) {
-            if (pause == 0) {
-                LOG.warn("no room can be kept on the disk for now: {}", e.toString());
+            if (checksToWait == 0) {
+                LOG.warn("no disk space can be reserved for now: {}", e.toString());
             }
-            pause = PAUSE;
+            checksToWait = CHECKS_AFTER_FAILURE;
         }
     }
 
-    private void keep(long moreBytes) throws IOException {
+    private void reserve(long moreBytes) throws IOException {
         try {
-            volume.keep(moreBytes);
+            volume.reserve(moreBytes);
         } catch (ClosedByInterruptException e) {
-            // The node stops, and its next start may need what is kept so far.
+            // The node is stopping. Keep the partial reserve: the next start may need it.
             Thread.currentThread().interrupt();
         } catch (IOException e) {
             volume.release();

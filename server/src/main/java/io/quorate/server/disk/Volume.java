@@ -2,24 +2,27 @@ package io.quorate.server.disk;
 
 import java.io.IOException;
 
-/** The disk of a node, and a file on it that only reserves room. */
+/** The disk of a node, and the ballast file on it that reserves space. */
 interface Volume {
 
-    /** 0 as long as the node has no files, or if it is unknown. */
+    /** The size of the disk; 0 if it is unknown, or the node has no files yet. */
     long sizeBytes() throws IOException;
 
-    /** How many more bytes the node can write, the kept ones included. */
+    /** How many more bytes the node can write, the reserved ones included. */
     long freeBytes() throws IOException;
 
-    /** The bytes by which the file can grow; 0 if it could not reserve room for the node. */
+    /**
+     * The bytes by which the ballast file can grow; 0 if it is on another disk than the node's
+     * data.
+     */
     long usableBytes() throws IOException;
 
-    /** The size of the file. */
-    long keptBytes() throws IOException;
+    /** The size of the ballast file. */
+    long reservedBytes() throws IOException;
 
-    /** Makes the file longer. */
-    void keep(long moreBytes) throws IOException;
+    /** Grows the ballast file. */
+    void reserve(long moreBytes) throws IOException;
 
-    /** Removes the file, so that its room can be used. */
+    /** Deletes the ballast file, so that its space can be used. */
     void release() throws IOException;
 }

@@ -1,6 +1,6 @@
 /**
  * Full disks: the reserve, the refusal of writes, and the transfer of leadership to a node with
- * room.
+ * free space.
  */
 @NullMarked
 package io.quorate.server.disk;

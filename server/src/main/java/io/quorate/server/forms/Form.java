@@ -7,10 +7,13 @@ import java.util.function.Function;
 import org.tomlj.TomlPosition;
 import org.tomlj.TomlTable;
 
-/** A form of configs that another program has. */
+/** The config dialect of another program. */
 public interface Form {
 
-    /** Keys of tables that may also have {@code _config} in their names. */
+    /**
+     * By table, the keys that one dialect accepts both in {@code TABLE} and in {@code
+     * TABLE_config}.
+     */
     Map<String, List<String>> SHORTER =
             Map.of(
                     "node",
@@ -25,23 +28,23 @@ public interface Form {
                             "raft_rpc_timeout_secs",
                             "snapshot_interval_entries"));
 
-    /** Whether a file has this form. */
+    /** Whether a file is written in this dialect. */
     boolean matches(GivenKeys keys);
 
-    /** Says the same in the words of Quorate. */
+    /** Translates this dialect's keys to Quorate's settings and members. */
     void read(GivenKeys keys, Translation into);
 
     /**
-     * Translates a file; empty if it has none of the forms.
+     * Translates a file; empty if it is in none of the dialects.
      *
-     * @param place describes a position in the file
+     * @param place formats a position in the file as {@code file:line:column}
      * @param protocol the protocol of the addresses for clients in the file
      */
     static Optional<Translation> translate(
             TomlTable file, Function<TomlPosition, String> place, String protocol) {
         GivenKeys keys = new GivenKeys(file, place);
         if (keys.has("cluster.initial_members") || keys.has("node.internal_addr")) {
-            // The same form with shorter names.
+            // The dialect of InitialMembers, with shorter table names.
             SHORTER.forEach(
                     (table, names) ->
                             names.forEach(

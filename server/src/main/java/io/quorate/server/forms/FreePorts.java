@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Ports for addresses that a file does not have, derived from those that it has. All nodes read the
+ * Derives ports for the addresses that a dialect lacks from those that it has. All nodes read the
  * same file, so they derive the same ports.
  */
 final class FreePorts {
@@ -20,8 +20,8 @@ final class FreePorts {
     private final Set<Integer> taken;
 
     /**
-     * @param known the addresses beside which others are needed
-     * @param others further addresses that are taken
+     * @param known the addresses from which new ones are derived
+     * @param others other addresses whose ports must not be used
      */
     FreePorts(List<HostPort> known, List<HostPort> others) {
         this.known = known;

@@ -4,7 +4,7 @@ package io.quorate.server.forms;
  * A value of a config file.
  *
  * @param text the value
- * @param origin its place, {@code file:line:column}
+ * @param origin its location, {@code file:line:column}
  */
 public record Given(String text, String origin) {
 

@@ -12,16 +12,16 @@ import org.tomlj.TomlPosition;
 import org.tomlj.TomlTable;
 
 /**
- * The keys of a config file with their tables before them, such as {@code cluster.name}; the parts
- * of a list are numbered from 0. Taking a key removes it, so the remaining keys were not
- * understood.
+ * The keys of a config file, flattened to dotted names such as {@code cluster.name}; the elements
+ * of a list are numbered from 0. Taking a key removes it, so the remaining keys are those that no
+ * dialect understood.
  */
 final class GivenKeys {
 
     private final Map<String, Given> left = new LinkedHashMap<>();
 
     /**
-     * @param place describes a position in the file
+     * @param place formats a position in the file as {@code file:line:column}
      */
     GivenKeys(TomlTable file, Function<TomlPosition, String> place) {
         add("", file, place);
@@ -61,7 +61,7 @@ final class GivenKeys {
         return Optional.ofNullable(left.remove(key));
     }
 
-    /** Gives a key, or all in a table, another name. */
+    /** Renames a key, or a table with all its keys. */
     void rename(String name, String other) {
         for (String key : List.copyOf(left.keySet())) {
             if (key.equals(name) || key.startsWith(name + ".")) {
@@ -70,7 +70,7 @@ final class GivenKeys {
         }
     }
 
-    /** The names directly in a table or list that are whole numbers, in their order. */
+    /** The numeric names directly below a table or list, in the order of the file. */
     Set<String> numbersIn(String table) {
         Set<String> numbers = new LinkedHashSet<>();
         for (String key : left.keySet()) {

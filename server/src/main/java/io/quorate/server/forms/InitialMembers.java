@@ -7,15 +7,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The members by their addresses for other nodes, as the list {@code
- * cluster_config.initial_members}, in a file for one node. Nodes exchange their addresses for
- * clients.
+ * The dialect with one file for each node, which lists the members' peer addresses in {@code
+ * cluster_config.initial_members}. It has no client addresses of other members; nodes learn those
+ * from each other.
  */
 final class InitialMembers implements Form {
 
     private static final String MEMBERS = "cluster_config.initial_members";
     private static final String FACTOR = "cluster_config.replication_factor";
-    private static final int LEAST = 3;
+    private static final int MEMBERS_MIN = 3;
 
     @Override
     public boolean matches(GivenKeys keys) {
@@ -39,11 +39,11 @@ final class InitialMembers implements Form {
         }
         own.filter(id -> !addresses.containsKey(id.text()))
                 .ifPresent(id -> into.problem("node_config.id", id, "is not among " + MEMBERS));
-        if (places.size() < LEAST) {
+        if (places.size() < MEMBERS_MIN) {
             into.problem(
                     MEMBERS,
                     own.orElse(new Given("", "")),
-                    "has " + places.size() + " members, and needs at least " + LEAST);
+                    "has " + places.size() + " members, and needs at least " + MEMBERS_MIN);
         }
         keys.take("node_config.client_addr").ifPresent(at -> into.set("server.listen", at));
         keys.take("node_config.internal_addr")

@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Replicas as numbered tables in {@code consensus.replicas} or {@code consensus.cluster}, each with
- * a host and two ports.
+ * The dialect that lists replicas as numbered tables in {@code consensus.replicas} or {@code
+ * consensus.cluster}, each with a host and two ports.
  */
 final class NumberedReplicas implements Form {
 
@@ -27,7 +27,7 @@ final class NumberedReplicas implements Form {
         String table = keys.numbersIn(REPLICAS).isEmpty() ? CLUSTER : REPLICAS;
         Map<String, String> numbers = new LinkedHashMap<>();
         for (String place : keys.numbersIn(table)) {
-            // In a list, a replica has its number beside its host.
+            // In a list, a replica's ID is a key of its table.
             String replica = table + "." + place;
             numbers.put(replica, keys.take(replica + ".id").map(Given::text).orElse(place));
         }
@@ -100,7 +100,7 @@ final class NumberedReplicas implements Form {
                         });
     }
 
-    /** All names of replicas lead to one bound host; the ports are those of the replicas. */
+    /** Takes the host of the bind address. Each node keeps the ports of its own replica. */
     private static void bind(Given address, Set<String> peerPorts, Translation into) {
         Optional<HostPort> bound = HostPort.findLenient(address.text().strip());
         if (bound.isEmpty() || !peerPorts.contains(Integer.toString(bound.get().port()))) {
@@ -114,7 +114,10 @@ final class NumberedReplicas implements Form {
         into.set("server.bind", address.with(bound.get().host()));
     }
 
-    /** There is one folder for both, in which each node has its own. */
+    /**
+     * Sets {@code server.data_dir} to the common parent of the log's and the store's path, since
+     * Quorate has one directory for both.
+     */
     private static void data(GivenKeys keys, Translation into) {
         Optional<Given> log = keys.take("consensus.storage.wal_path");
         Optional<Given> store = keys.take("consensus.storage.kv_data_path");

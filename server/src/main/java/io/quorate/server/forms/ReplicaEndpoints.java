@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The addresses for clients alone, as the list {@code deployment.replica_endpoints}. A replica's
- * number is its place there; its ports for other nodes are derived.
+ * The dialect that lists only client addresses, in {@code deployment.replica_endpoints}. A
+ * replica's number is its index in that list, and its peer port is derived from its client port.
  */
 final class ReplicaEndpoints implements Form {
 

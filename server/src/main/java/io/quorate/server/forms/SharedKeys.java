@@ -5,7 +5,10 @@ import static java.util.Map.entry;
 import java.util.List;
 import java.util.Map;
 
-/** Keys that mean the same in all forms, or are in one alone and mean one setting. */
+/**
+ * Translates the keys that need no knowledge of the dialect, because each has one meaning wherever
+ * it occurs.
+ */
 final class SharedKeys {
 
     /** The dialects' keys, each with the setting that takes its value. */
@@ -61,7 +64,10 @@ final class SharedKeys {
         readTimes(keys, engine == null ? "raft" : engine.text(), into);
     }
 
-    /** The durations of the engine, under each of its names. */
+    /**
+     * Translates the heartbeat interval and the election timeout to the settings of the chosen
+     * engine.
+     */
     private static void readTimes(GivenKeys keys, String engine, Translation into) {
         String prefix = "consensus." + engine + ".";
         keys.take("consensus.heartbeat_interval_ms")

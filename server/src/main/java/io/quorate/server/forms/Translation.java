@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A config in the form of another program, translated to the settings of Quorate. */
+/** A config in the dialect of another program, translated to the settings of Quorate. */
 public final class Translation {
 
     /**
-     * Something wrong with a key.
+     * A mistake in a key of the file.
      *
-     * @param origin the place of the key
+     * @param origin the location of the key
      * @param key the key as the file has it
      * @param problem the end of a sentence that begins with the key
      */
@@ -44,11 +44,11 @@ public final class Translation {
     void member(Map<String, Given> member) {
         Given id = member.get("id");
         if (id != null) {
-            String here = numbers.here(id.text());
-            if (!here.equals(id.text())) {
-                remark("member 0 is node " + here + " here; all others keep their numbers");
+            String node = numbers.translate(id.text());
+            if (!node.equals(id.text())) {
+                remark("member 0 is node " + node + " here; all others keep their numbers");
             }
-            member.put("id", id.with(here));
+            member.put("id", id.with(node));
         }
         members.add(member);
     }
@@ -65,7 +65,7 @@ public final class Translation {
                 .ifPresent(
                         listen -> {
                             set("server." + protocol + "_listen", listen);
-                            set("server.listen", beside(List.of(listen)).get(0));
+                            set("server.listen", withDerivedPorts(List.of(listen)).get(0));
                         });
         List<Given> served =
                 members.stream()
@@ -74,15 +74,15 @@ public final class Translation {
                                         Optional.ofNullable(member.get("client_address")).stream())
                         .toList();
         if (served.size() == members.size()) {
-            List<Given> further = beside(served);
+            List<Given> derived = withDerivedPorts(served);
             for (int i = 0; i < served.size(); i++) {
                 members.get(i).put(protocol + "_address", served.get(i));
-                members.get(i).put("client_address", further.get(i));
+                members.get(i).put("client_address", derived.get(i));
             }
         }
     }
 
-    private List<Given> beside(List<Given> addresses) {
+    private List<Given> withDerivedPorts(List<Given> addresses) {
         List<HostPort> known = new ArrayList<>();
         addresses.forEach(at -> HostPort.findLenient(at.text()).ifPresent(known::add));
         List<HostPort> peers = new ArrayList<>();
@@ -117,18 +117,25 @@ public final class Translation {
         rest = left;
     }
 
-    /** Lets nodes be reached from other machines, as the program did for which the file is. */
+    /**
+     * Allows unencrypted access from other machines if the file has a non-loopback address, as the
+     * original program did.
+     */
     void openIfNeeded() {
         Optional<Given> open =
                 members.stream()
                         .flatMap(member -> member.values().stream())
-                        .filter(Translation::isOpen)
+                        .filter(Translation::isExposed)
                         .findFirst();
         for (String bind : List.of("server.bind", "server.listen")) {
-            open = open.or(() -> Optional.ofNullable(values.get(bind)).filter(Translation::isOpen));
+            open =
+                    open.or(
+                            () ->
+                                    Optional.ofNullable(values.get(bind))
+                                            .filter(Translation::isExposed));
         }
         open.ifPresent(address -> set("server.insecure", address.with("true")));
-        open = open.or(() -> Optional.ofNullable(values.get(BIND)).filter(Translation::isOpen));
+        open = open.or(() -> Optional.ofNullable(values.get(BIND)).filter(Translation::isExposed));
         open.ifPresent(
                 address -> {
                     set("transport.grpc.insecure", address.with("true"));
@@ -139,7 +146,10 @@ public final class Translation {
                 });
     }
 
-    /** Moves the settings of the transport to the one that the file names. */
+    /**
+     * Moves the translated settings from {@code transport.grpc} to the transport that the file
+     * names.
+     */
     void useTransport() {
         Given named = values.getOrDefault(TRANSPORT, rest.get(TRANSPORT));
         Optional<TransportProvider> chosen =
@@ -156,7 +166,7 @@ public final class Translation {
         }
     }
 
-    private static boolean isOpen(Given address) {
+    private static boolean isExposed(Given address) {
         String text = address.text();
         boolean isHost = text.matches("[0-9.]+|\\[?[0-9a-fA-F:]+\\]?") && !text.matches("\\d+");
         return HostPort.findLenient(text)
@@ -166,7 +176,7 @@ public final class Translation {
                 .isPresent();
     }
 
-    /** The settings, by their keys here. */
+    /** The translated settings, by their keys in Quorate. */
     public Map<String, Given> values() {
         return values;
     }
@@ -176,7 +186,7 @@ public final class Translation {
         return members;
     }
 
-    /** Remarks for the user, one sentence each. */
+    /** Warnings for the user, one sentence each. */
     public List<String> remarks() {
         return remarks;
     }
@@ -190,7 +200,7 @@ public final class Translation {
         return numbers;
     }
 
-    /** The keys that the form does not have; they may be settings of Quorate. */
+    /** The keys that the dialect does not have; they may be settings of Quorate. */
     public Map<String, Given> rest() {
         return rest;
     }

@@ -1,6 +1,6 @@
 /**
- * Reads configs in the forms of other programs: one reader for each form, all of which say the same
- * in the words of Quorate.
+ * Translates configs in the dialects of other programs to Quorate's settings. Each dialect has its
+ * own reader.
  */
 @NullMarked
 package io.quorate.server.forms;

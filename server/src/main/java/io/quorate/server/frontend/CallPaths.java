@@ -13,7 +13,7 @@ import java.util.function.Function;
 
 /**
  * Builds the path of a call for each client protocol: the meter, then the forwarding to the leader,
- * then the handlers. The gate stands in front of it.
+ * then the handlers. {@link FrontEnds} puts the gate in front of that path.
  */
 @Singleton
 final class CallPaths {

@@ -32,8 +32,8 @@ final class ForwardingService implements KvService {
 
     private static final Logger LOG = LoggerFactory.getLogger(ForwardingService.class);
 
-    /** So that the whole message fits into a header. */
-    private static final int REASON_LETTERS_MAX = 300;
+    /** Limits the quoted reason, so that the error message fits into a header. */
+    private static final int REASON_LENGTH_MAX = 300;
 
     private final KvService own;
     private final PeerConnections connections;
@@ -65,11 +65,13 @@ final class ForwardingService implements KvService {
         this.timeoutNanos = timeoutNanos;
     }
 
-    /** The same service for the call of one caller: nothing is done once it has stopped waiting. */
+    /**
+     * This service for one caller. A call is not forwarded after that caller's timeout has expired.
+     */
     KvService to(KvCaller caller) {
         Duration longest = Duration.ofNanos(timeoutNanos);
         Optional<Duration> shorter =
-                caller.patience().filter(patience -> patience.compareTo(longest) < 0);
+                caller.patience().filter(timeout -> timeout.compareTo(longest) < 0);
         if (shorter.isEmpty()) {
             return this;
         }
@@ -144,10 +146,11 @@ final class ForwardingService implements KvService {
         if (!(reply instanceof ClusterHealthReply health)) {
             return reply;
         }
-        ClusterHealthReply.Builder told = health.toBuilder();
-        told.getMembersBuilderList()
+        ClusterHealthReply.Builder translated = health.toBuilder();
+        translated
+                .getMembersBuilderList()
                 .forEach(member -> member.setClientAddress(callersAddress.apply(member.getNode())));
-        return (A) told.build();
+        return (A) translated.build();
     }
 
     /** Logs that a leader does not answer: once, until it answers again. */
@@ -166,7 +169,7 @@ final class ForwardingService implements KvService {
         if (why.isAnswer() && !isDenied(why)) {
             silent.remove(address);
         } else if (silent.add(address)) {
-            LOG.warn("the leader at {} cannot be asked: {}", address, why.getMessage());
+            LOG.warn("the leader at {} cannot be reached: {}", address, why.getMessage());
         }
     }
 
@@ -178,19 +181,19 @@ final class ForwardingService implements KvService {
     }
 
     /**
-     * The failure for the caller. If the leader did not answer, no longer leads, or does not let
-     * this node in, this is the refusal of this node, which names the leader to try next. But if a
-     * write may have happened, the failure says so.
+     * The failure to return to the caller. If the leader did not answer, no longer leads, or does
+     * not admit this node, it is this node's own refusal, which names the leader to try next. If a
+     * write may have taken effect, it is an unknown outcome.
      */
     private static KvFailure failureForCaller(
             KvMethod<?, ?> method, KvFailure refusal, KvFailure failure) {
         ErrorDetail detail = failure.detail();
-        boolean isOpen = method == KvMethod.WRITE && detail.getOutcomeUnknown();
+        boolean mayHaveWritten = method == KvMethod.WRITE && detail.getOutcomeUnknown();
         boolean leadsNoMore = detail.getCode().equals(KvErrorCode.NOT_LEADER);
         if (failure.isAnswer() && !leadsNoMore && !isDenied(failure)) {
             return failure;
         }
-        if (isOpen) {
+        if (mayHaveWritten) {
             return KvFailure.answer(
                     KvErrorCode.OUTCOME_UNKNOWN,
                     "the write was passed to the leader, and its outcome is unknown: "
@@ -200,14 +203,16 @@ final class ForwardingService implements KvService {
         return leadsNoMore
                 ? refusal
                 : refusal.withMessage(
-                        refusal.getMessage() + "; this node could not ask it: " + bounded(detail));
+                        refusal.getMessage()
+                                + "; this node could not forward the call: "
+                                + bounded(detail));
     }
 
     private static String bounded(ErrorDetail detail) {
         String message = detail.getMessage();
-        return message.length() <= REASON_LETTERS_MAX
+        return message.length() <= REASON_LENGTH_MAX
                 ? message
-                : message.substring(0, REASON_LETTERS_MAX) + "…";
+                : message.substring(0, REASON_LENGTH_MAX) + "…";
     }
 
     @Override

@@ -84,7 +84,10 @@ public final class FrontEnds implements NodeService {
                         });
     }
 
-    /** A node that is its only member may have no member address in the config, only a port. */
+    /**
+     * A member's address for a protocol. In a group of one, the config may have none, and the open
+     * port's address is used.
+     */
     private String addressOf(Member member, String protocol, FrontEndAddresses configured) {
         String address = configured.of(member);
         return address.isEmpty() && engine.status().membership().members().size() == 1

@@ -105,19 +105,19 @@ final class NodeCalls {
         return reply.build();
     }
 
-    private static StatisticsReply statistics(KvStatistics kept) {
+    private static StatisticsReply statistics(KvStatistics stats) {
         return StatisticsReply.newBuilder()
-                .setVersion(kept.version())
-                .setOldestVersion(kept.oldestVersion())
-                .setHistoryVersions(kept.historyVersions())
-                .setHistoryBytes(kept.historyBytes())
-                .setConflictSegments(kept.conflictSegments())
-                .setSessions(kept.sessions())
-                .setTimeMillis(kept.timeMillis())
-                .setKeys(kept.size().keys())
-                .setBytes(kept.size().bytes())
-                .setCommitted(kept.committed())
-                .setAborted(kept.aborted())
+                .setVersion(stats.version())
+                .setOldestVersion(stats.oldestVersion())
+                .setHistoryVersions(stats.historyVersions())
+                .setHistoryBytes(stats.historyBytes())
+                .setConflictSegments(stats.conflictSegments())
+                .setSessions(stats.sessions())
+                .setTimeMillis(stats.timeMillis())
+                .setKeys(stats.size().keys())
+                .setBytes(stats.size().bytes())
+                .setCommitted(stats.committed())
+                .setAborted(stats.aborted())
                 .build();
     }
 }

@@ -24,7 +24,8 @@ record ServedNode(KvService service, Gate gate, KvLimits limits, LongAdder calls
 
     @Override
     public StatusReply status() {
-        // Without a digest, the answer is there when the call returns.
+        // A status without a digest is complete when the call returns, so this does not
+        // block.
         return service.call(KvMethod.STATUS, StatusRequest.getDefaultInstance())
                 .toCompletableFuture()
                 .join();

@@ -47,7 +47,7 @@ final class EngineNotices implements NodeService {
     private void compareWithConfig(Generation generation) {
         if (!generation.engine().equals(config.engine())) {
             LOG.warn(
-                    "node {} runs engine {}, as its data say, and its config names {}: set consensus.engine = \"{}\" there, or run 'quorate cluster switch-engine {}'",
+                    "node {} runs engine {}, as recorded in its data, but its config names {}: set consensus.engine = \"{}\" there, or run 'quorate cluster switch-engine {}'",
                     config.self(),
                     generation.engine(),
                     config.engine(),

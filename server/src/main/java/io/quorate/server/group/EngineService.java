@@ -57,7 +57,10 @@ final class EngineService implements NodeService {
         machine.ifPresent(started -> rebuild.finishWith(started, engine));
     }
 
-    /** A node that lacks a program stays up, so that its status can name the program. */
+    /**
+     * Stops the node, unless it only lacks a program: then it stays up, so that its status can name
+     * the program.
+     */
     private void failed(EngineEvent event) {
         Optional<String> waiting = programs.waiting();
         if (waiting.isPresent()) {

@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The transfer of leadership by a node that is about to end. */
+/** Transfers leadership away from a node that is about to stop. */
 public final class Handover {
 
     /** The timeout of the transfer. */
@@ -17,7 +17,10 @@ public final class Handover {
 
     private Handover() {}
 
-    /** Lets another node lead, if this one does and another can within {@value #SECONDS_MAX} s. */
+    /**
+     * If this node leads, transfers leadership to any voter, and waits up to {@value #SECONDS_MAX}
+     * s for that.
+     */
     public static void from(NodeId self, ConsensusEngine engine) {
         if (!engine.status().leading()) {
             return;
@@ -31,7 +34,7 @@ public final class Handover {
             LOG.info(
                     "node {} {}",
                     self,
-                    done ? "has handed leadership over" : "leads until it ends");
+                    done ? "has handed leadership over" : "leads until it stops");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException e) {

@@ -205,7 +205,7 @@ public final class StandaloneEngine implements ConsensusEngine {
     public String explain() {
         return failure.isEmpty()
                 ? "executes at once, without consensus"
-                : "has stopped for good: the store failed";
+                : "has stopped permanently: the store failed";
     }
 
     @Override

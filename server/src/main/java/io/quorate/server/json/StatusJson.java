@@ -22,7 +22,7 @@ public final class StatusJson {
     /**
      * The status of a node.
      *
-     * @param endpoint the address at which it was asked, {@code host:port}
+     * @param endpoint the address from which the status was requested, {@code host:port}
      */
     public static Json of(String endpoint, StatusReply reply) {
         List<Json> members = new ArrayList<>();

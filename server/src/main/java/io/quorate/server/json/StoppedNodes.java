@@ -4,12 +4,12 @@ import io.quorate.kv.health.NodeHealth;
 import io.quorate.kv.health.NodeRole;
 import io.quorate.kv.v1.StatusReply;
 
-/** The status of nodes whose replicas have stopped, as long as their processes still answer. */
+/** Corrects the status of a node whose replica has stopped, but whose process still answers. */
 public final class StoppedNodes {
 
     private StoppedNodes() {}
 
-    /** Whether a node takes no part in its cluster any more. */
+    /** Whether a node's replica has stopped. */
     public static boolean include(StatusReply reply) {
         return NodeHealth.of(reply).isStopped();
     }

@@ -9,7 +9,9 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** How a cluster is, as {@code quorate status --json} and the page of a node show it. */
+/**
+ * The verdict on a cluster's health, as {@code quorate status --json} and the cluster page show it.
+ */
 public final class VerdictJson {
 
     private VerdictJson() {}
@@ -17,7 +19,7 @@ public final class VerdictJson {
     /**
      * The verdict on the whole cluster.
      *
-     * @param time writes a time for the reader of the reasons
+     * @param time formats the times that occur in the reasons
      */
     public static Json of(ClusterVerdict verdict, Function<Instant, String> time) {
         OptionalInt losses = verdict.bearableLosses();

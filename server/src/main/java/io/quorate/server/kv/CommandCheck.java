@@ -14,7 +14,7 @@ import io.quorate.kv.Transaction;
 import java.util.List;
 import java.util.Optional;
 
-/** Checks the limits of a command before it is logged. */
+/** Checks the limits of a command before it is proposed. */
 final class CommandCheck {
 
     private final KvLimits limits;
@@ -82,12 +82,13 @@ final class CommandCheck {
     }
 
     /**
-     * The bound of a range may be one byte longer than a key, to lie just above the largest one.
+     * The bound of a range may be one byte longer than a key, so that it can sort just after the
+     * longest key.
      */
     private Optional<KvError> problemWithBound(Bytes end) {
-        int most = limits.keyBytesMax() + 1;
-        return end.size() > most
-                ? Optional.of(new KvError.TooLarge("key", end.size(), most))
+        int limit = limits.keyBytesMax() + 1;
+        return end.size() > limit
+                ? Optional.of(new KvError.TooLarge("key", end.size(), limit))
                 : Optional.empty();
     }
 

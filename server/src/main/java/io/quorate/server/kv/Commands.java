@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Reads commands and faults from the requests of clients. */
+/** Converts clients' requests to commands and simulated faults. */
 public final class Commands {
 
     private Commands() {}
@@ -152,7 +152,7 @@ public final class Commands {
                 || request.getOn() == SetFaultRequest.Operation.UNRECOGNIZED) {
             throw new KvException(new KvError.Invalid("the fault is not known here"));
         }
-        long most = Fault.DURATION_MAX.toMillis() + 1;
+        long limit = Fault.DURATION_MAX.toMillis() + 1;
         long millis = request.getDurationMillis();
         return new Fault(
                 Fault.Kind.valueOf(request.getKind().name()),
@@ -160,7 +160,7 @@ public final class Commands {
                         ? Optional.empty()
                         : Optional.of(Fault.Operation.valueOf(request.getOn().name())),
                 Integer.toUnsignedLong(request.getPerMillion()) / 1e6,
-                Duration.ofMillis(millis < 0 ? most : Math.min(millis, most)));
+                Duration.ofMillis(millis < 0 ? limit : Math.min(millis, limit)));
     }
 
     static Bytes bytes(ByteString bytes) {

@@ -153,13 +153,13 @@ public final class DatabaseService {
 
     private static RangeQuery query(RangeRequest request) {
         // The limit is sent as an unsigned number: a negative one here is just very large.
-        int asked = request.getLimit() < 0 ? RANGE_ENTRIES_MAX : request.getLimit();
+        int limit = request.getLimit() < 0 ? RANGE_ENTRIES_MAX : request.getLimit();
         return new RangeQuery(
                 request.getColumnFamily(),
                 Commands.bytes(request.getBegin()),
                 request.hasEnd() ? Optional.of(Commands.bytes(request.getEnd())) : Optional.empty(),
                 request.getOffset() < 0 ? Integer.MAX_VALUE : request.getOffset(),
-                asked == 0 ? RANGE_ENTRIES_DEFAULT : Math.min(asked, RANGE_ENTRIES_MAX),
+                limit == 0 ? RANGE_ENTRIES_DEFAULT : Math.min(limit, RANGE_ENTRIES_MAX),
                 request.getReverse(),
                 request.getKeysOnly());
     }

@@ -22,15 +22,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads that show no key after its deadline. A read that meets an overdue key waits for the
- * leader's tick, and runs again. If no tick comes in time, reads show the keys that the group has
- * not deleted, without waiting, until one has come.
+ * Reads that never return a key after its deadline. A read that finds an overdue key waits until
+ * the leader's time tick has deleted it, and then runs again. If that wait times out, reads stop
+ * waiting and return overdue keys until a time tick arrives.
  */
 final class ExpiryReads {
 
-    private static final long PATIENCE_MILLIS = 1_000;
+    private static final long TIMEOUT_MILLIS = 1_000;
 
-    /** The time with which no key counts as overdue. */
+    /** A time at which no key is overdue. It turns the check off. */
     private static final long NO_CLOCK = 0;
 
     private record Waiter(OverdueException overdue, CompletableFuture<Boolean> settled) {}
@@ -41,7 +41,7 @@ final class ExpiryReads {
     private final LongSupplier clockMillis;
     private final Set<Waiter> waiters = ConcurrentHashMap.newKeySet();
 
-    /** The last overdue keys that a read has waited for in vain. */
+    /** The overdue keys for which the last wait timed out; null if that wait succeeded. */
     private volatile @Nullable OverdueException stalled;
 
     ExpiryReads(VersionedStore store, KvLimits limits, LongSupplier clockMillis) {
@@ -108,7 +108,7 @@ final class ExpiryReads {
                             if (!(Failures.unwrap(failure) instanceof OverdueException overdue)) {
                                 return CompletableFuture.failedStage(failure);
                             }
-                            return tick(mode, overdue)
+                            return awaitTimeTick(mode, overdue)
                                     .thenCompose(
                                             settled ->
                                                     reader.read(mode, () -> query.apply(NO_CLOCK)));
@@ -116,9 +116,10 @@ final class ExpiryReads {
     }
 
     /**
-     * Completes when the overdue keys are gone, or with false if the read does not wait for that.
+     * Completes with true when the overdue keys are deleted, or with false if the read is stale,
+     * need not wait or times out.
      */
-    private CompletionStage<Boolean> tick(ReadMode mode, OverdueException overdue) {
+    private CompletionStage<Boolean> awaitTimeTick(ReadMode mode, OverdueException overdue) {
         OverdueException last = stalled;
         if (mode instanceof ReadMode.Stale
                 || (last != null && !last.isSettledBy(state.deadlines()))) {
@@ -128,7 +129,7 @@ final class ExpiryReads {
         waiters.add(waiter);
         check(waiter);
         return waiter.settled()
-                .completeOnTimeout(false, PATIENCE_MILLIS, TimeUnit.MILLISECONDS)
+                .completeOnTimeout(false, TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
                 .whenComplete(
                         (settled, never) -> {
                             waiters.remove(waiter);

@@ -24,9 +24,9 @@ public final class Failures {
     private static final Logger LOG = LoggerFactory.getLogger(Failures.class);
 
     /**
-     * Some protocols carry a message in headers, of which a client takes no more than a few KiB.
+     * Some protocols carry the error message in headers, of which a client accepts only a few KiB.
      */
-    private static final int MESSAGE_LETTERS_MAX = 400;
+    private static final int MESSAGE_LENGTH_MAX = 400;
 
     /** The code of each error. No node starts if one is missing here. */
     private static final Map<Class<?>, String> CODES =
@@ -67,11 +67,11 @@ public final class Failures {
     }
 
     /**
-     * Creates it for the clients of one protocol.
+     * Creates the mapping for the clients of one protocol.
      *
-     * @param clientAddress the address at which a member serves them; empty if it is not known
-     * @param whyNobodyLeads the reason why no leader is known; empty if an election just takes a
-     *     moment
+     * @param clientAddress returns the address at which a member serves these clients; empty if it
+     *     is unknown
+     * @param whyNobodyLeads returns why there is no leader; empty during an ordinary election
      */
     public Failures(
             Function<Member, String> clientAddress, Supplier<Optional<String>> whyNobodyLeads) {
@@ -79,7 +79,7 @@ public final class Failures {
         this.whyNobodyLeads = whyNobodyLeads;
     }
 
-    /** The failure of a call. */
+    /** The error to send to the client for a failed call. */
     public KvFailure of(Throwable failure) {
         Throwable cause = unwrap(failure);
         return cause instanceof KvFailure mapped ? mapped : KvFailure.answer(detail(cause));
@@ -116,7 +116,7 @@ public final class Failures {
                 ErrorDetail.newBuilder().setCode(code).setMessage(bounded(error.message()));
         if (error instanceof ConsensusError.NotLeader notLeader) {
             if (notLeader.leader().isPresent()) {
-                name(notLeader.leader().get(), detail);
+                addLeader(notLeader.leader().get(), detail);
             } else {
                 whyNobodyLeads
                         .get()
@@ -126,13 +126,14 @@ public final class Failures {
         return detail.build();
     }
 
-    /** Names the leader by its address for clients, who cannot use its address for nodes. */
-    private void name(Member leader, ErrorDetail.Builder detail) {
+    /** Names the leader by its client address, since clients cannot use its peer address. */
+    private void addLeader(Member leader, ErrorDetail.Builder detail) {
         String address = clientAddress.apply(leader);
         detail.setLeader(leader.id().value()).setLeaderClientAddress(address);
         if (!address.isEmpty()) {
-            Member told = new Member(leader.id(), address, address, leader.role());
-            detail.setMessage(bounded(new ConsensusError.NotLeader(Optional.of(told)).message()));
+            Member forClients = new Member(leader.id(), address, address, leader.role());
+            detail.setMessage(
+                    bounded(new ConsensusError.NotLeader(Optional.of(forClients)).message()));
         }
     }
 
@@ -141,8 +142,8 @@ public final class Failures {
     }
 
     private static String bounded(String message) {
-        return message.length() <= MESSAGE_LETTERS_MAX
+        return message.length() <= MESSAGE_LENGTH_MAX
                 ? message
-                : message.substring(0, MESSAGE_LETTERS_MAX) + "…";
+                : message.substring(0, MESSAGE_LENGTH_MAX) + "…";
     }
 }

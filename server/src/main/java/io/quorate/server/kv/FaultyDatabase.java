@@ -154,7 +154,9 @@ public final class FaultyDatabase implements KvDatabase {
         return reading(Fault.Operation.RANGE, () -> database.snapshotRange(query, version, mode));
     }
 
-    /** Nothing is held, so that each part of a scan can meet a fault. */
+    /**
+     * Holds no version, so that each part of a scan goes through this class and can hit a fault.
+     */
     @Override
     public Optional<HeldVersion> hold(long version) {
         return Optional.empty();

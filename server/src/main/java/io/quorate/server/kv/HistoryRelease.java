@@ -16,9 +16,9 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
- * Makes sure that unreadable old versions are deleted. Each command deletes a few of them, the same
- * ones on every replica. If more are left, as after large values that follow many small ones, the
- * leader proposes no-op commands.
+ * Makes sure that versions too old to be read are deleted. Each applied command deletes a few of
+ * them, the same ones on every replica. If a backlog remains, as when a few large values push many
+ * small ones out of the history, the leader proposes no-op commands.
  */
 @Singleton
 public final class HistoryRelease implements NodeService {
@@ -27,7 +27,7 @@ public final class HistoryRelease implements NodeService {
 
     private static final long PERIOD_MILLIS = 500;
 
-    /** Few enough that clients' commands hardly wait for them. */
+    /** The most no-ops in flight: few enough that they hardly delay clients' commands. */
     private static final int BATCH_MAX = 128;
 
     private final VersionedStore store;

@@ -4,9 +4,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * When a scan must release its version. Until then the disk keeps all replaced values. Each part
- * that the client takes earns time, so a scan of any length keeps its version while it makes steady
- * progress. Not thread-safe.
+ * The time by which a scan must release the version that it holds. While it is held, the disk keeps
+ * all values overwritten since. Each part sent to the client extends the deadline, so a scan of any
+ * length keeps its version while it makes steady progress. Not thread-safe.
  */
 final class HoldDeadline {
 

@@ -7,7 +7,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 
-/** The faults that a node simulates at present. Can be used by many threads. */
+/** The faults that a node currently simulates. Thread-safe. */
 final class InjectedFaults {
 
     private record Active(Fault fault, long sinceNanos) {

@@ -5,11 +5,13 @@ import io.quorate.api.EngineStatus;
 import io.quorate.api.Member;
 import java.util.Optional;
 
-/** Finds out whether another node leads, at the cost of one volatile read while this one does. */
+/** Finds out whether another node leads. On the leader, that costs one volatile read. */
 final class Leadership {
     private final ConsensusEngine engine;
 
-    /** Only a hint: a proposal at a node that no longer leads is refused by the engine. */
+    /**
+     * Whether this node leads. Only a hint: the engine refuses the proposals of a former leader.
+     */
     private volatile boolean leads;
 
     Leadership(ConsensusEngine engine) {

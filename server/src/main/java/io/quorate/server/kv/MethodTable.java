@@ -13,7 +13,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
-/** A service that dispatches each call to the handler of its method, and maps what that throws. */
+/**
+ * A service that dispatches each call to the handler of its method, and maps the handler's failures
+ * to errors for clients.
+ */
 public final class MethodTable implements KvService {
     private final Failures failures;
     private final Map<KvMethod<?, ?>, Function<?, ?>> calls = new HashMap<>();
@@ -62,7 +65,7 @@ public final class MethodTable implements KvService {
         }
     }
 
-    // As in call.
+    // Each handler is stored under the method whose request and reply it has.
     @SuppressWarnings("unchecked")
     @Override
     public <Q extends Message, A extends Message> KvStream open(

@@ -4,7 +4,9 @@ import io.quorate.kv.KvError;
 import io.quorate.kv.KvException;
 import io.quorate.kv.KvOutcome;
 
-/** Turns the outcomes of commands into results, or into the exceptions of rejected ones. */
+/**
+ * Converts the outcome of an applied command to its result, or throws if the command was rejected.
+ */
 final class Outcomes {
 
     private Outcomes() {}

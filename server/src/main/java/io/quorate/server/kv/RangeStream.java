@@ -20,9 +20,10 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A long range, read at one version. It reads one part whenever its client has room for it, and
- * keeps only that part in memory. It holds the version from the second part on. After its {@link
- * HoldDeadline}, it continues only as long as the version is kept anyway.
+ * A scan: streams a range of keys at one version. It reads the next part whenever the client has
+ * capacity for it, and keeps only that part in memory. From the second part on, it holds the
+ * version, so that the store keeps it readable. After the {@link HoldDeadline}, it continues only
+ * as long as the version is still in the history.
  *
  * <p>Invariant: one part is read at a time, and each begins after the last one.
  */
@@ -30,8 +31,11 @@ final class RangeStream implements KvStream {
 
     private static final int PART_ENTRIES_MAX = 1_000;
 
-    /** For further parts: a node that has read at a version has applied it. */
-    private static final ReadMode KNOWN = new ReadMode.Stale(Duration.ofDays(365));
+    /**
+     * The read mode for all parts but the first: this node has already applied the version, so it
+     * needs no read index.
+     */
+    private static final ReadMode ALREADY_APPLIED = new ReadMode.Stale(Duration.ofDays(365));
 
     private final KvDatabase database;
     private final KvSink<RangeReply> sink;
@@ -59,7 +63,8 @@ final class RangeStream implements KvStream {
      * Creates a stream. It begins with the first {@link #wake}.
      *
      * @param limit the most entries to send
-     * @param version absent for one as fresh as {@code mode} asks for
+     * @param version the version to read; absent for the current one, as fresh as {@code mode}
+     *     requires
      */
     RangeStream(
             KvDatabase database,
@@ -82,7 +87,7 @@ final class RangeStream implements KvStream {
         this.version = version;
     }
 
-    /** Called when the client may have room. */
+    /** Reads the next part, if the client has capacity and no read is in progress. */
     @Override
     public void wake() {
         synchronized (this) {
@@ -109,7 +114,7 @@ final class RangeStream implements KvStream {
     private void begin(long now) {
         synchronized (this) {
             version = OptionalLong.of(now);
-            mode = KNOWN;
+            mode = ALREADY_APPLIED;
         }
         read(now);
     }
@@ -150,9 +155,11 @@ final class RangeStream implements KvStream {
                 });
     }
 
-    /** The version was let go during the read, or its state has ended. */
+    /**
+     * Retries a read that failed because the held version was released, or its state was replaced.
+     */
     private void readWithoutHold() {
-        letGo();
+        release();
         synchronized (this) {
             reading = false;
         }
@@ -164,7 +171,7 @@ final class RangeStream implements KvStream {
             fail(failure == null ? new IllegalStateException("nothing was read") : failure);
             return;
         }
-        boolean goOn;
+        boolean hasMore;
         synchronized (this) {
             reading = false;
             if (ended) {
@@ -179,38 +186,44 @@ final class RangeStream implements KvStream {
             } else if (!ended && !wasHeld) {
                 hold(at);
             }
-            goOn = !ended;
+            hasMore = !ended;
         }
-        if (goOn) {
+        if (hasMore) {
             wake();
         }
     }
 
-    /** Only a long range is worth it, and this node has the version by now. */
+    /**
+     * Holds the version. That happens after the first part: short ranges need no hold, and this
+     * node has applied the version by then.
+     */
     private void hold(long at) {
         wasHeld = true;
         try {
             held = database.hold(at).orElse(null);
         } catch (RuntimeException e) {
-            // Parts are read without it, and report the error.
+            // Continue without a hold. If the error persists, the next read reports it.
             held = null;
         }
         checkHold();
     }
 
-    /** Releases the version if it is due, or else checks again at the present deadline. */
+    /**
+     * Releases the version if the scan has ended or its deadline has passed; otherwise schedules
+     * the next check.
+     */
     synchronized void checkHold() {
         long nanos = deadline.nanosLeft();
         if (ended || nanos <= 0) {
-            letGo();
+            release();
         } else if (held != null) {
             nextCheck = new CompletableFuture<>();
             nextCheck.completeOnTimeout(null, nanos, TimeUnit.NANOSECONDS).thenRun(this::checkHold);
         }
     }
 
-    /** Reads continue without it. */
-    private synchronized void letGo() {
+    /** Releases the held version. The remaining parts are read from the history. */
+    private synchronized void release() {
         if (held != null) {
             held.close();
             held = null;
@@ -223,7 +236,7 @@ final class RangeStream implements KvStream {
     }
 
     private void advance(RangeResult read) {
-        mode = KNOWN;
+        mode = ALREADY_APPLIED;
         offset = 0;
         List<KvEntry> entries = read.entries();
         left -= entries.size();

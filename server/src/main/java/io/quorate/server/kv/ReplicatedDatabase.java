@@ -35,7 +35,10 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The database of a node: proposes writes to its engine, and reads once the engine allows it. */
+/**
+ * The database of a node: proposes writes to its engine, and serves reads once the engine has
+ * confirmed a read index.
+ */
 public final class ReplicatedDatabase implements KvDatabase {
 
     private final ConsensusEngine engine;
@@ -55,7 +58,7 @@ public final class ReplicatedDatabase implements KvDatabase {
      *
      * @param readers runs queries of the store
      * @param watchers reads the pages of watches
-     * @param clockMillis the time for the commands that it proposes, in milliseconds since 1970
+     * @param clockMillis returns the timestamp for proposed commands, in milliseconds since 1970
      */
     public ReplicatedDatabase(
             ConsensusEngine engine,
@@ -76,13 +79,16 @@ public final class ReplicatedDatabase implements KvDatabase {
     }
 
     /** Refuses all requests from now on. */
-    public void refuse(ConsensusError why) {
-        refusal = why;
+    public void refuse(ConsensusError error) {
+        refusal = error;
     }
 
-    /** Refuses writes while this node leads; empty to take them again. */
-    public void refuseWrites(Optional<ConsensusError> why) {
-        writesRefusal = why;
+    /**
+     * Sets the error with which writes are refused while this node leads; empty to accept them
+     * again.
+     */
+    public void refuseWrites(Optional<ConsensusError> error) {
+        writesRefusal = error;
     }
 
     /** Whether another node is known to lead, so that this one refuses writes. */
@@ -91,14 +97,14 @@ public final class ReplicatedDatabase implements KvDatabase {
     }
 
     private void requireServing() {
-        ConsensusError why = refusal;
-        if (why != null) {
-            throw why.asException();
+        ConsensusError error = refusal;
+        if (error != null) {
+            throw error.asException();
         }
     }
 
     /**
-     * A view of the whole present state.
+     * A consistent view of the current state.
      *
      * @throws io.quorate.api.ConsensusException if this node refuses all requests
      */
@@ -120,9 +126,9 @@ public final class ReplicatedDatabase implements KvDatabase {
 
     private <T> CompletionStage<T> propose(
             KvCommand.Action action, Optional<SessionCall> session, Function<KvOutcome, T> answer) {
-        ConsensusError why = refusal;
-        if (why != null) {
-            return CompletableFuture.failedStage(why.asException());
+        ConsensusError error = refusal;
+        if (error != null) {
+            return CompletableFuture.failedStage(error.asException());
         }
         Optional<Member> leader = leadership.otherLeader();
         if (leader.isPresent()) {
@@ -188,15 +194,15 @@ public final class ReplicatedDatabase implements KvDatabase {
     }
 
     private <T> CompletionStage<T> whileServing(Supplier<CompletionStage<T>> read) {
-        ConsensusError why = refusal;
-        return why == null
+        ConsensusError error = refusal;
+        return error == null
                 ? read.get()
                         .thenApply(
                                 answer -> {
                                     requireServing();
                                     return answer;
                                 })
-                : CompletableFuture.failedStage(why.asException());
+                : CompletableFuture.failedStage(error.asException());
     }
 
     @Override
@@ -221,7 +227,10 @@ public final class ReplicatedDatabase implements KvDatabase {
         return read(mode, store::columnFamilies);
     }
 
-    /** A read that takes no longer than it would to hand it to another thread. */
+    /**
+     * A read of a single value. Linearizable ones are batched, since each costs less than a thread
+     * hand-off.
+     */
     private <T> CompletionStage<T> readPoint(ReadMode mode, Supplier<T> query) {
         return mode.equals(ReadMode.LINEARIZABLE)
                 ? linearizable.read(readIndex -> answer(readIndex, query))

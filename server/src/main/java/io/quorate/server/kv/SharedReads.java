@@ -14,30 +14,31 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets short reads share the permissions of the engine, and the thread that answers them. Only a
- * few permissions are requested at a time, and reads that arrive in between wait for the next one.
- * So each permission is requested after the reads that use it.
+ * Batches short linearizable reads, so that they share a read index and the hand-off to a reader
+ * thread. Only a few read indexes are requested at a time; reads that arrive meanwhile wait for the
+ * next request. A read's index is therefore always requested after the read arrived, as
+ * linearizability requires.
  */
 final class SharedReads {
 
-    private static final int ASKED_MAX = 4;
+    private static final int IN_FLIGHT_MAX = 4;
     private static final int WAITING_MAX = 100_000;
 
-    /** The answers that are sent together. Each can be as large as a value. */
-    private static final int TOGETHER_MAX = 16;
+    /** The most replies that are sent in one burst. Each can be as large as a value. */
+    private static final int BURST_MAX = 16;
 
     private final Supplier<CompletionStage<ReadResult>> engine;
     private final Executor readers;
     private List<Read<?>> waiting = new ArrayList<>();
-    private int asked;
+    private int inFlight;
 
-    /** Whether a permission is about to be requested for the waiting reads. */
-    private boolean asksSoon;
+    /** Whether a read index is about to be requested for the waiting reads. */
+    private boolean requestScheduled;
 
     /**
-     * Creates it without a read.
+     * Starts without waiting reads.
      *
-     * @param engine requests a permission
+     * @param engine requests a read index
      * @param readers runs the reads
      */
     SharedReads(Supplier<CompletionStage<ReadResult>> engine, Executor readers) {
@@ -45,7 +46,7 @@ final class SharedReads {
         this.readers = readers;
     }
 
-    /** Reads once there is a permission, or a refusal. */
+    /** Calls {@code answer} with the read index or the engine's refusal, once that is known. */
     <T> CompletionStage<T> read(Function<ReadResult, T> answer) {
         Read<T> read = new Read<>(answer);
         synchronized (this) {
@@ -54,40 +55,41 @@ final class SharedReads {
                         new ConsensusError.Overloaded("waiting reads", WAITING_MAX).asException());
             }
             waiting.add(read);
-            if (asksSoon || asked == ASKED_MAX) {
+            if (requestScheduled || inFlight == IN_FLIGHT_MAX) {
                 return read.outcome;
             }
-            asked++;
-            asksSoon = true;
+            inFlight++;
+            requestScheduled = true;
         }
-        // In a burst of its own, the engine takes the request on this thread.
-        if (!Burst.atEnd(() -> Burst.run(this::ask))) {
-            ask();
+        // Wait for the end of the caller's burst, whose other reads share the request.
+        // Inside a new burst, the engine handles the request on this thread.
+        if (!Burst.atEnd(() -> Burst.run(this::requestForWaiting))) {
+            requestForWaiting();
         }
         return read.outcome;
     }
 
-    /** Requests a permission for all waiting reads, if there are any. */
-    private void ask() {
+    /** Requests one read index for all waiting reads, if there are any. */
+    private void requestForWaiting() {
         List<Read<?>> group;
         synchronized (this) {
-            asksSoon = false;
+            requestScheduled = false;
             group = waiting;
             if (group.isEmpty()) {
-                asked--;
+                inFlight--;
                 return;
             }
             waiting = new ArrayList<>();
         }
-        permission()
+        requestReadIndex()
                 .whenComplete(
-                        (permission, failure) -> {
-                            ask();
-                            answer(group, permission, failure);
+                        (readIndex, failure) -> {
+                            requestForWaiting();
+                            answer(group, readIndex, failure);
                         });
     }
 
-    private CompletionStage<ReadResult> permission() {
+    private CompletionStage<ReadResult> requestReadIndex() {
         try {
             return engine.get();
         } catch (RuntimeException | Error e) {
@@ -95,19 +97,19 @@ final class SharedReads {
         }
     }
 
-    private void answer(List<Read<?>> group, ReadResult permission, @Nullable Throwable failure) {
+    private void answer(List<Read<?>> group, ReadResult readIndex, @Nullable Throwable failure) {
         try {
-            readers.execute(() -> end(group, permission, failure));
+            readers.execute(() -> end(group, readIndex, failure));
         } catch (RejectedExecutionException e) {
-            group.forEach(read -> read.end(permission, e));
+            group.forEach(read -> read.end(readIndex, e));
         }
     }
 
     private static void end(
-            List<Read<?>> group, ReadResult permission, @Nullable Throwable failure) {
-        for (int first = 0; first < group.size(); first += TOGETHER_MAX) {
-            List<Read<?>> part = group.subList(first, Math.min(group.size(), first + TOGETHER_MAX));
-            Burst.run(() -> part.forEach(read -> read.end(permission, failure)));
+            List<Read<?>> group, ReadResult readIndex, @Nullable Throwable failure) {
+        for (int first = 0; first < group.size(); first += BURST_MAX) {
+            List<Read<?>> part = group.subList(first, Math.min(group.size(), first + BURST_MAX));
+            Burst.run(() -> part.forEach(read -> read.end(readIndex, failure)));
         }
     }
 
@@ -119,13 +121,13 @@ final class SharedReads {
             this.answer = answer;
         }
 
-        void end(ReadResult permission, @Nullable Throwable failure) {
+        void end(ReadResult readIndex, @Nullable Throwable failure) {
             if (failure != null) {
                 outcome.completeExceptionally(failure);
                 return;
             }
             try {
-                outcome.complete(answer.apply(permission));
+                outcome.complete(answer.apply(readIndex));
             } catch (RuntimeException | Error e) {
                 outcome.completeExceptionally(e);
             }

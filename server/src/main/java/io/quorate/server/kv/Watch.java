@@ -16,41 +16,48 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A watch. It reads one page whenever its client has room for it, and keeps only that page in
- * memory. A slow client falls behind, until the changes that it has not seen are no longer kept.
- * While the group has no leader the watch waits for some time, since only a new leader can decide
- * changes.
+ * One client's stream of changes. It reads the next page whenever the client has capacity for it,
+ * and keeps only that page in memory. A slow client falls behind, and fails once the changes that
+ * it has not seen have left the history. While the group has no leader, the watch waits up to a
+ * timeout for a new one.
  *
  * <p>Invariant: one page is read at a time, and each begins where the last one ended.
  */
 final class Watch implements KvStream {
 
-    /** A node that has lost contact for longer serves no watches, since it gets no new changes. */
-    private static final ReadMode IN_TOUCH = new ReadMode.Stale(Duration.ofSeconds(10));
+    /**
+     * The read mode of watches. A node that has been out of contact for longer ends them, since it
+     * gets no new changes.
+     */
+    private static final ReadMode IN_CONTACT = new ReadMode.Stale(Duration.ofSeconds(10));
 
-    /** How long a watch continues while reads are refused. */
-    static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
+    /** How long a watch retries while the engine refuses its reads. */
+    static final long REFUSAL_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    /** Larger pages, from versions that wrote much, count towards a limit for all watches. */
+    /**
+     * Pages above this size, which come from large transactions, count against a memory limit for
+     * all watches.
+     */
     static final int LARGE_PAGE_BYTES = 128 << 10;
 
     /** The receiver of the changes. */
     interface Client {
         /**
-         * Whether it accepts another page now. If not, it calls {@link Watch#wake} once it does.
+         * Whether the client accepts another page now. If not, it calls {@link Watch#wake} once it
+         * does.
          */
         boolean hasRoom();
 
         void send(ChangePage page);
 
-        /** The last call. */
+        /** Ends the stream with an error. No call follows. */
         void end(Throwable failure);
     }
 
     /**
      * The parts that all watches of a node share.
      *
-     * @param largeBytes the bytes that are left for large pages
+     * @param largeBytes the remaining memory budget for large pages
      * @param nanoTime the clock
      * @param onEnd called when a watch ends
      */
@@ -67,16 +74,16 @@ final class Watch implements KvStream {
     private boolean reading;
 
     /** Whether it was woken while a page was read. */
-    private boolean again;
+    private boolean wokenWhileReading;
 
-    /** Whether the next page is sent even if it is empty. */
-    private boolean ticked;
+    /** Whether a heartbeat is due, so that the next page is sent even if it is empty. */
+    private boolean heartbeatDue;
 
     private boolean refused;
     private long refusedSinceNanos;
 
-    /** The bytes of the last page, if it was a large one. */
-    private int held;
+    /** The bytes that the last page has taken from the budget for large pages. */
+    private int heldBytes;
 
     private boolean ended;
 
@@ -86,20 +93,25 @@ final class Watch implements KvStream {
         this.client = client;
     }
 
-    /** Called once a second. */
-    void tick() {
+    /**
+     * Sends a page even if it is empty, so that the client learns the current version. Called once
+     * a second.
+     */
+    void heartbeat() {
         synchronized (this) {
-            ticked = true;
+            heartbeatDue = true;
         }
         wake();
     }
 
-    /** Called when there may be more changes, or more room. */
+    /**
+     * Reads the next page. Called when there may be more changes, or the client has more capacity.
+     */
     @Override
     public void wake() {
         ChangeQuery next;
         synchronized (this) {
-            again = reading;
+            wokenWhileReading = reading;
             if (ended || reading || !client.hasRoom()) {
                 return;
             }
@@ -107,7 +119,7 @@ final class Watch implements KvStream {
             reading = true;
             next = query;
         }
-        shared.database().changes(next, IN_TOUCH).whenComplete(this::read);
+        shared.database().changes(next, IN_CONTACT).whenComplete(this::read);
     }
 
     private void read(@Nullable ChangePage page, @Nullable Throwable failure) {
@@ -119,12 +131,12 @@ final class Watch implements KvStream {
         if (!take(bytes)) {
             failed(
                     new ConsensusError.Overloaded(
-                                    "bytes of large changes on their way to watches",
+                                    "bytes of large changes in flight to watches",
                                     shared.largeBytesMax())
                             .asException());
             return;
         }
-        boolean goOn;
+        boolean hasMore;
         synchronized (this) {
             reading = false;
             refused = false;
@@ -132,15 +144,15 @@ final class Watch implements KvStream {
                 release();
                 return;
             }
-            if (ticked || !page.changes().isEmpty()) {
-                ticked = false;
+            if (heartbeatDue || !page.changes().isEmpty()) {
+                heartbeatDue = false;
                 client.send(page);
             }
             boolean moved = page.throughVersion() >= query.fromVersion();
             query = query.from(page.throughVersion() + 1);
-            goOn = again || moved;
+            hasMore = wokenWhileReading || moved;
         }
-        if (goOn) {
+        if (hasMore) {
             wake();
         }
     }
@@ -161,19 +173,22 @@ final class Watch implements KvStream {
         if (!shared.largeBytes().tryAcquire(large)) {
             return false;
         }
-        held += large;
+        heldBytes += large;
         return true;
     }
 
     private synchronized void release() {
-        shared.largeBytes().release(held);
-        held = 0;
+        shared.largeBytes().release(heldBytes);
+        heldBytes = 0;
     }
 
-    /** Tries again at the next tick or change, unless the failure is final or lasts too long. */
+    /**
+     * Retries at the next heartbeat or change, unless the failure is permanent or has outlasted the
+     * timeout.
+     */
     private void failed(Throwable failure) {
         synchronized (this) {
-            if (isPassing(failure) && isPatient()) {
+            if (isTransient(failure) && mayRetry()) {
                 reading = false;
                 return;
             }
@@ -181,16 +196,16 @@ final class Watch implements KvStream {
         end(failure);
     }
 
-    private boolean isPatient() {
+    private boolean mayRetry() {
         long now = shared.nanoTime().getAsLong();
         if (!refused) {
             refused = true;
             refusedSinceNanos = now;
         }
-        return now - refusedSinceNanos < PATIENCE_NANOS;
+        return now - refusedSinceNanos < REFUSAL_TIMEOUT_NANOS;
     }
 
-    private static boolean isPassing(Throwable failure) {
+    private static boolean isTransient(Throwable failure) {
         if (!(Failures.unwrap(failure) instanceof ConsensusException refusal)) {
             return false;
         }

@@ -28,7 +28,7 @@ final class WatchReplies implements Watch.Client {
                         Commands.bytes(request.getPrefix()),
                         request.getFromVersion());
 
-        Watch watch = watches.make(query, new WatchReplies(sink, failures));
+        Watch watch = watches.create(query, new WatchReplies(sink, failures));
         watches.begin(watch);
         return watch;
     }

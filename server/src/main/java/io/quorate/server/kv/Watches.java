@@ -20,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The watches that a node serves, over all protocols. Each one reads on after a command was
- * applied, when its client has room, and once a second. They need no leader, since applied changes
- * are decided. They run on their own thread: the thread that applies only wakes it.
+ * The watches that a node serves, over all protocols. Each reads its next page after a command was
+ * applied, when its client has capacity again, and once a second. Watches need no leader, since
+ * applied changes are committed. The apply thread only signals a separate thread, which wakes them.
  */
 @Singleton
 public final class Watches implements NodeService, AutoCloseable {
@@ -31,14 +31,14 @@ public final class Watches implements NodeService, AutoCloseable {
 
     private static final int WATCHES_MAX = 1_000;
     private static final int LARGE_PAGES_BYTES_MAX = 64 << 20;
-    private static final long TICK_MILLIS = 1_000;
+    private static final long HEARTBEAT_MILLIS = 1_000;
 
     private final Set<Watch> open = ConcurrentHashMap.newKeySet();
     private final Watch.Shared shared;
     private final ScheduledExecutorService waker;
 
-    /** Whether the waker still has to run after the last change. */
-    private final AtomicBoolean wanted = new AtomicBoolean();
+    /** Whether a wake-up of all watches is already scheduled. */
+    private final AtomicBoolean wakeScheduled = new AtomicBoolean();
 
     private volatile boolean closed;
 
@@ -58,14 +58,14 @@ public final class Watches implements NodeService, AutoCloseable {
         this.waker = Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("watch-waker"));
         database.addChangeListener(this::wakeSoon);
         waker.scheduleWithFixedDelay(
-                () -> open.forEach(watch -> attempt(watch, watch::tick)),
-                TICK_MILLIS,
-                TICK_MILLIS,
+                () -> open.forEach(watch -> attempt(watch, watch::heartbeat)),
+                HEARTBEAT_MILLIS,
+                HEARTBEAT_MILLIS,
                 TimeUnit.MILLISECONDS);
     }
 
     private void wakeSoon() {
-        if (closed || open.isEmpty() || !wanted.compareAndSet(false, true)) {
+        if (closed || open.isEmpty() || !wakeScheduled.compareAndSet(false, true)) {
             return;
         }
         try {
@@ -76,7 +76,7 @@ public final class Watches implements NodeService, AutoCloseable {
     }
 
     private void wakeAll() {
-        wanted.set(false);
+        wakeScheduled.set(false);
         open.forEach(watch -> attempt(watch, watch::wake));
     }
 
@@ -91,11 +91,11 @@ public final class Watches implements NodeService, AutoCloseable {
     }
 
     /** Creates a watch, without starting it. */
-    Watch make(ChangeQuery query, Watch.Client client) {
+    Watch create(ChangeQuery query, Watch.Client client) {
         return new Watch(shared, query, client);
     }
 
-    /** Starts a watch. Its client ends it, or gets the error that does. */
+    /** Starts a watch. It runs until its client cancels it or receives an error. */
     void begin(Watch watch) {
         if (open.size() >= WATCHES_MAX) {
             watch.end(new ConsensusError.Overloaded("watches", WATCHES_MAX).asException());
@@ -105,7 +105,7 @@ public final class Watches implements NodeService, AutoCloseable {
         if (closed) {
             watch.end(new ConsensusError.Closed().asException());
         }
-        watch.tick();
+        watch.heartbeat();
     }
 
     @Override

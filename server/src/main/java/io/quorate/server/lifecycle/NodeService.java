@@ -6,7 +6,7 @@ package io.quorate.server.lifecycle;
  */
 public interface NodeService {
 
-    /** The order of the start. */
+    /** The phases of a node's start, in their order. */
     enum Phase {
         /** The consensus engine recovers from its storage. */
         ENGINE,

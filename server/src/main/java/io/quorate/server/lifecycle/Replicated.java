@@ -4,7 +4,7 @@ import io.micronaut.context.annotation.Requires;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 
-/** Marks a bean that only the member of a cluster has. */
+/** Marks a bean that exists only on a member of a cluster. */
 @Retention(RetentionPolicy.RUNTIME)
 @Requires(property = Replicated.MODE, value = "REPLICATED")
 public @interface Replicated {

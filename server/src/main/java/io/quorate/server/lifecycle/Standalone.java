@@ -4,7 +4,7 @@ import io.micronaut.context.annotation.Requires;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 
-/** Marks a bean that only a standalone node has. */
+/** Marks a bean that exists only on a standalone node. */
 @Retention(RetentionPolicy.RUNTIME)
 @Requires(property = Replicated.MODE, value = "STANDALONE")
 public @interface Standalone {}

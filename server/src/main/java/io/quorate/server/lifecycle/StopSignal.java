@@ -22,9 +22,9 @@ public final class StopSignal {
     }
 
     /**
-     * Sets the callback that runs after a failure, also an earlier one, and before {@link #stopped}
-     * completes. Both happen on a new thread: an owner that closed the node on the failed part's
-     * thread would deadlock.
+     * Sets the callback that runs after a failure, before {@link #stopped} completes. It also runs
+     * if the failure was raised earlier. Both happen on a new thread: an owner that closed the node
+     * on the failed part's thread would deadlock.
      */
     public void handle(Runnable stopServing) {
         failure.thenAcceptAsync(

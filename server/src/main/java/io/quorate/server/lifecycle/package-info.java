@@ -1,4 +1,4 @@
-/** How the parts of a node start and stop, and which of them a deployment mode has. */
+/** How the parts of a node start and stop, and which parts exist in each deployment mode. */
 @NullMarked
 package io.quorate.server.lifecycle;
 

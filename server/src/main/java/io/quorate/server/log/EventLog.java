@@ -16,7 +16,9 @@ public final class EventLog implements EngineListener {
 
     private static final Logger LOG = LoggerFactory.getLogger(EventLog.class);
 
-    /** The text of the last event: a node that waits for others repeats the same event. */
+    /**
+     * The last event, to recognize repetitions: a node that waits for peers repeats the same event.
+     */
     private final AtomicReference<String> last = new AtomicReference<>("");
 
     @Override
@@ -42,8 +44,8 @@ public final class EventLog implements EngineListener {
         if (event.kind() == EngineEvent.Kind.DECIDED) {
             return false;
         }
-        String said = event.node() + " " + event.kind() + " " + event.epoch() + event.detail();
-        return said.equals(last.getAndSet(said));
+        String key = event.node() + " " + event.kind() + " " + event.epoch() + event.detail();
+        return key.equals(last.getAndSet(key));
     }
 
     private static Level level(EngineEvent.Kind kind) {

@@ -12,8 +12,8 @@ import java.util.function.LongSupplier;
 import org.slf4j.event.KeyValuePair;
 
 /**
- * Writes lines until there are too many of one kind, and later logs the number of omitted ones.
- * Lines of level debug are all written, since an operator has turned them on.
+ * A rate-limiting appender: drops log lines beyond a {@link LineLimit}, and later logs how many it
+ * dropped. Debug lines are never dropped, since an operator has turned them on.
  */
 final class LimitedAppender extends AppenderBase<ILoggingEvent> {
 
@@ -22,25 +22,25 @@ final class LimitedAppender extends AppenderBase<ILoggingEvent> {
         void run(Runnable task, long nanos);
     }
 
-    private final Appender<ILoggingEvent> to;
+    private final Appender<ILoggingEvent> delegate;
     private final LineLimit limit;
     private final LongSupplier clock;
     private final Later later;
-    private boolean tells;
+    private boolean reportScheduled;
 
     /**
      * Creates an appender.
      *
-     * @param to writes the lines
-     * @param clock a clock that never goes back, in nanoseconds
+     * @param delegate writes the lines
+     * @param clock the monotonic clock, in nanoseconds
      */
     LimitedAppender(
             LoggerContext context,
-            Appender<ILoggingEvent> to,
+            Appender<ILoggingEvent> delegate,
             LineLimit limit,
             LongSupplier clock,
             Later later) {
-        this.to = to;
+        this.delegate = delegate;
         this.limit = limit;
         this.clock = clock;
         this.later = later;
@@ -52,7 +52,7 @@ final class LimitedAppender extends AppenderBase<ILoggingEvent> {
     @Override
     protected void append(ILoggingEvent event) {
         if (!event.getLevel().isGreaterOrEqual(Level.INFO)) {
-            to.doAppend(event);
+            delegate.doAppend(event);
             return;
         }
         boolean isWritten =
@@ -63,14 +63,17 @@ final class LimitedAppender extends AppenderBase<ILoggingEvent> {
                         kind(event),
                         clock.getAsLong());
         if (isWritten) {
-            to.doAppend(event);
-        } else if (!tells) {
-            tells = true;
-            later.run(this::tell, LineLimit.WINDOW_NANOS);
+            delegate.doAppend(event);
+        } else if (!reportScheduled) {
+            reportScheduled = true;
+            later.run(this::reportDropped, LineLimit.WINDOW_NANOS);
         }
     }
 
-    /** The kind of the event that a line is about: one line of code logs them all. */
+    /**
+     * The kind of engine event that a line reports; empty for other lines. All events share one
+     * format string, so only this separates them.
+     */
     private static String kind(ILoggingEvent event) {
         List<KeyValuePair> pairs = event.getKeyValuePairs();
         if (pairs != null) {
@@ -83,35 +86,35 @@ final class LimitedAppender extends AppenderBase<ILoggingEvent> {
         return "";
     }
 
-    private synchronized void tell() {
+    private synchronized void reportDropped() {
         if (!isStarted()) {
             return;
         }
-        limit.leftOut(clock.getAsLong()).forEach(this::tell);
-        tells = limit.hasLeftOut();
-        if (tells) {
-            later.run(this::tell, LineLimit.WINDOW_NANOS);
+        limit.leftOut(clock.getAsLong()).forEach(this::reportDropped);
+        reportScheduled = limit.hasLeftOut();
+        if (reportScheduled) {
+            later.run(this::reportDropped, LineLimit.WINDOW_NANOS);
         }
     }
 
-    private void tell(LineLimit.LeftOut what) {
-        Logger logger = ((LoggerContext) getContext()).getLogger(what.logger());
-        to.doAppend(
+    private void reportDropped(LineLimit.LeftOut dropped) {
+        Logger logger = ((LoggerContext) getContext()).getLogger(dropped.logger());
+        delegate.doAppend(
                 new LoggingEvent(
                         LimitedAppender.class.getName(),
                         logger,
-                        Level.toLevel(what.level()),
+                        Level.toLevel(dropped.level()),
                         "{} more lines like this were left out: {}",
                         null,
-                        new Object[] {what.count(), what.text()}));
+                        new Object[] {dropped.count(), dropped.text()}));
     }
 
     @Override
     public synchronized void stop() {
         if (isStarted()) {
-            limit.allLeftOut().forEach(this::tell);
+            limit.allLeftOut().forEach(this::reportDropped);
         }
         super.stop();
-        to.stop();
+        delegate.stop();
     }
 }

@@ -8,9 +8,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
- * Limits the lines of one kind in a window of time, and counts those left out. A logger has at most
- * {@value #KINDS_MAX} kinds; all further lines share one, so that a logger that puts values into
- * its texts is limited, too. Used by one thread at a time.
+ * Limits the log lines of each kind in a time window, and counts the dropped ones. A logger has at
+ * most {@value #KINDS_MAX} kinds. Lines beyond those share one kind, so that a logger that
+ * concatenates values into its messages is limited too. Not thread-safe.
  */
 final class LineLimit {
 
@@ -20,7 +20,7 @@ final class LineLimit {
     private static final String OTHERS = "(lines of many kinds)";
 
     /**
-     * Lines that were left out.
+     * The dropped lines of one kind.
      *
      * @param logger the logger that they came from
      * @param level their level
@@ -33,16 +33,16 @@ final class LineLimit {
     private record Kind(String level, String text, String event) {}
 
     private static final class Window {
-        private final long began;
+        private final long startNanos;
         private int written;
         private long leftOut;
 
-        Window(long began) {
-            this.began = began;
+        Window(long startNanos) {
+            this.startNanos = startNanos;
         }
 
         boolean isOver(long now) {
-            return now - began >= WINDOW_NANOS;
+            return now - startNanos >= WINDOW_NANOS;
         }
     }
 
@@ -61,9 +61,9 @@ final class LineLimit {
     /**
      * Whether to write a line.
      *
-     * @param text the text, without the values in it
+     * @param text the format string
      * @param event the kind of the event that it is about; empty if there is none
-     * @param now the time, by a clock that never goes back
+     * @param now the monotonic time, in nanoseconds
      */
     boolean admits(String logger, String level, String text, String event, long now) {
         Map<Kind, Window> kinds = windows.computeIfAbsent(logger, name -> new HashMap<>());
@@ -75,7 +75,7 @@ final class LineLimit {
             }
         }
         Window window = kinds.get(kind);
-        // A window that has left lines out stays until they are reported.
+        // A window with dropped lines is kept until they are reported.
         if (window == null || (window.isOver(now) && window.leftOut == 0)) {
             window = new Window(now);
             kinds.put(kind, window);
@@ -95,12 +95,12 @@ final class LineLimit {
                 .anyMatch(window -> window.leftOut > 0);
     }
 
-    /** The lines left out in windows that are over; reports each once. */
+    /** Returns and forgets the dropped lines of the windows that have ended. */
     List<LeftOut> leftOut(long now) {
         return drain(window -> window.isOver(now));
     }
 
-    /** The lines left out in all windows, over or not. */
+    /** Returns and forgets the dropped lines of all windows. */
     List<LeftOut> allLeftOut() {
         return drain(window -> true);
     }

@@ -47,7 +47,8 @@ public final class Logging {
         context.getLogger(OWN).setLevel(own);
         Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
         root.setLevel(own.isGreaterOrEqual(Level.WARN) ? own : Level.WARN);
-        // It warns on machines that have only a loopback interface, which does no harm.
+        // This Netty class logs a harmless warning on machines with only a loopback
+        // interface.
         context.getLogger("io.netty.util.internal.MacAddressUtil").setLevel(Level.OFF);
     }
 
@@ -59,7 +60,7 @@ public final class Logging {
     }
 
     /**
-     * Changes the level until the process ends.
+     * Changes the level until the process exits.
      *
      * @return false if the process does not log through logback
      */

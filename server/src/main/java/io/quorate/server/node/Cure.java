@@ -13,12 +13,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The advice for a node whose files are damaged, lost or wrong: commands that can be run as they
- * are.
+ * Recovery advice for a node whose files are damaged, lost or wrong. Its commands can be run
+ * unchanged.
  */
 public final class Cure {
 
-    /** Files that root makes in a node's folder would keep its service from starting. */
+    /** If root created files in a node's folder, the node's service could no longer start. */
     static final String AS_OWNER = "as the user who owns its data";
 
     private final NodeConfig config;
@@ -35,33 +35,36 @@ public final class Cure {
     /** The advice after {@code error}; empty if the message of the error is enough. */
     public Optional<String> of(ConsensusError error) {
         if (error instanceof ConsensusError.Corrupt damage) {
-            return Optional.of(isInStore(config.dataDirectory(), damage) ? newState() : newNode());
+            return Optional.of(
+                    isInStore(config.dataDirectory(), damage)
+                            ? rebuildAdvice()
+                            : replacementAdvice());
         }
         if (error instanceof ConsensusError.Diverged) {
-            return Optional.of(newState());
+            return Optional.of(rebuildAdvice());
         }
         if (error instanceof ConsensusError.StorageFailed failed) {
-            return access(failed.detail());
+            return accessAdvice(failed.detail());
         }
         return error instanceof ConsensusError.Amnesia && !isAlone()
-                ? Optional.of("run: " + remove())
+                ? Optional.of("run: " + removeCommand())
                 : Optional.empty();
     }
 
     /** The advice for damage in the folder of a node whose config is not known. */
     public static String withoutConfig(Path directory, ConsensusError.Corrupt damage) {
-        String cure =
+        String advice =
                 isInStore(directory, damage)
                         ? "start the node with 'quorate serve --rebuild' and its usual options, "
                                 + AS_OWNER
                         : "remove the node with 'quorate cluster remove', and add one under a new number";
         return "a member tries to repair this when it starts; otherwise "
-                + cure
+                + advice
                 + "; if it is the only node, restore a backup instead";
     }
 
     /** The advice for undamaged files that this process cannot open. */
-    private Optional<String> access(String detail) {
+    private Optional<String> accessAdvice(String detail) {
         if (detail.contains(AccessDeniedException.class.getSimpleName())) {
             return Optional.of(
                     "give its files to the user who runs the node: sudo chown -R "
@@ -90,24 +93,24 @@ public final class Cure {
 
     /** The same error, with the advice in its message if it concerns files. */
     public ConsensusError addedTo(ConsensusError error) {
-        String cure = of(error).map(text -> "; " + text).orElse("");
+        String advice = of(error).map(text -> "; " + text).orElse("");
         if (error instanceof ConsensusError.Corrupt damage) {
             return new ConsensusError.Corrupt(
-                    damage.file(), damage.offset(), damage.detail() + cure);
+                    damage.file(), damage.offset(), damage.detail() + advice);
         }
         return error instanceof ConsensusError.StorageFailed failed
-                ? new ConsensusError.StorageFailed(failed.detail() + cure)
+                ? new ConsensusError.StorageFailed(failed.detail() + advice)
                 : error;
     }
 
-    /** Whether the state is damaged, and not the log with the node's promises to its peers. */
+    /** Whether the damage is in the store, as opposed to the log, which holds the node's votes. */
     static boolean isInStore(Path directory, ConsensusError.Corrupt damage) {
         Path store = directory.resolve(NodeConfig.STORE_FOLDER);
         Path file = Path.of(damage.file());
-        return file.startsWith(store) || file.startsWith(real(store));
+        return file.startsWith(store) || file.startsWith(realPath(store));
     }
 
-    private static Path real(Path path) {
+    private static Path realPath(Path path) {
         try {
             return path.toRealPath();
         } catch (IOException e) {
@@ -119,9 +122,9 @@ public final class Cure {
         return config.mode() == DeploymentMode.STANDALONE || config.members().size() == 1;
     }
 
-    private String newState() {
+    private String rebuildAdvice() {
         return isAlone()
-                ? backup()
+                ? restoreAdvice()
                 : "to give the node the state of another one, run "
                         + AS_OWNER
                         + ": "
@@ -129,16 +132,16 @@ public final class Cure {
                         + " --rebuild";
     }
 
-    private String newNode() {
+    private String replacementAdvice() {
         if (isAlone()) {
-            return backup();
+            return restoreAdvice();
         }
         return "this node cannot vote again under its number, and the others have all its data;"
                 + " remove it, and add one under a new number: "
-                + remove();
+                + removeCommand();
     }
 
-    private String remove() {
+    private String removeCommand() {
         String others =
                 config.members().stream()
                         .filter(member -> !member.id().equals(config.self()))
@@ -150,7 +153,7 @@ public final class Cure {
                 + (others.isEmpty() ? "" : " --endpoints " + others);
     }
 
-    private String backup() {
+    private String restoreAdvice() {
         return config.mode() == DeploymentMode.STANDALONE
                 ? "no other node has its data: stop it, and put back the last copy of "
                         + config.dataDirectory()

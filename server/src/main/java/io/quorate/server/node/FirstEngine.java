@@ -15,13 +15,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The engine for which an empty node creates its storage. All nodes of a cluster name the same one
- * in their handshakes, so a node that joins asks the members: its config may name a later one.
+ * Finds the engine for which an empty node creates its storage. All nodes must name the cluster's
+ * first engine in their handshakes. A joining node therefore requests that name from the members,
+ * since its own config may name an engine to which the cluster has changed since.
  */
 final class FirstEngine {
 
     private static final Logger LOG = LoggerFactory.getLogger(FirstEngine.class);
-    private static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private FirstEngine() {}
 
@@ -34,14 +35,14 @@ final class FirstEngine {
         }
         return config.members().stream()
                 .filter(member -> member.isVoter() && !member.clientAddress().isEmpty())
-                .flatMap(member -> ask(config, member).stream())
+                .flatMap(member -> requestFrom(config, member).stream())
                 .findFirst()
                 .orElseGet(() -> configured(config));
     }
 
     private static String configured(NodeConfig config) {
         LOG.warn(
-                "no member has told node {} the cluster's first engine, so it takes {}; if the others refuse it for its engine, empty its folder and start it again while they are up",
+                "node {} could not get the cluster's first engine from any member, so it takes {}; if the others refuse it for its engine, empty its folder and start it again while they are up",
                 config.self(),
                 config.engine());
         return config.engine();
@@ -56,12 +57,15 @@ final class FirstEngine {
         return files != null && files.length > 0;
     }
 
-    private static Optional<String> ask(NodeConfig config, Member member) {
+    private static Optional<String> requestFrom(NodeConfig config, Member member) {
         KvConnection connection = PeerConnections.open(config, member.clientAddress());
         try {
             StatusReply status =
                     connection
-                            .call(KvMethod.STATUS, StatusRequest.getDefaultInstance(), ANSWER_NANOS)
+                            .call(
+                                    KvMethod.STATUS,
+                                    StatusRequest.getDefaultInstance(),
+                                    TIMEOUT_NANOS)
                             .join();
             return Optional.of(
                             status.getGeneration() == 0
@@ -73,7 +77,7 @@ final class FirstEngine {
                                             && status.getCluster().equals(config.cluster().name()));
         } catch (CompletionException e) {
             LOG.info(
-                    "node {} cannot be asked for the cluster's engine: {}",
+                    "node {} did not report the cluster's engine: {}",
                     member.id(),
                     KvFailure.of(e).getMessage());
             return Optional.empty();

@@ -9,14 +9,17 @@ import java.net.UnknownHostException;
 import java.util.Optional;
 
 /**
- * Finds a node whose own name leads to this machine alone, as that of a new Debian does: it listens
- * where no other machine reaches it.
+ * Warns if this node's host name resolves to a loopback address, as it does on a new Debian system.
+ * The node then listens where no other machine can reach it.
  */
 final class LoopbackHostCheck {
 
     private LoopbackHostCheck() {}
 
-    /** The problem with a node's own address in the list of members, as a sentence. */
+    /**
+     * The problem with this node's member address, as a phrase that follows "node 1"; empty if
+     * there is none.
+     */
     static Optional<String> problem(NodeConfig config) {
         String bind = config.settingsOf(Part.TRANSPORT).getOrDefault("bind", "");
         Optional<String> own =

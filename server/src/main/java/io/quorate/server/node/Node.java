@@ -63,9 +63,9 @@ public final class Node implements AutoCloseable {
     }
 
     /**
-     * Completes when this node has stopped for good because of an error. It then serves no clients,
-     * but keeps its ports and files until its owner closes it, which a callback of this stage may
-     * do. Does not complete if the owner closes the node first.
+     * Completes when this node has stopped permanently because of an error. It then serves no
+     * clients, but keeps its ports and files until its owner closes it, which a callback of this
+     * stage may do. Does not complete if the owner closes the node first.
      */
     public CompletionStage<NodeStop> stopped() {
         return stopped;

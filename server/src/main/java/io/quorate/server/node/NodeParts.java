@@ -20,7 +20,7 @@ import io.quorate.server.config.Part;
 import io.quorate.server.repair.NodeRepair;
 import java.util.UUID;
 
-/** Opens the parts that both a node and its repair use. */
+/** Opens the store, the storage and the transport, both for a starting node and for its repair. */
 record NodeParts(NodeConfig config) implements NodeRepair.Parts {
 
     @Override

@@ -3,7 +3,10 @@ package io.quorate.server.node;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.repair.NodeRepair;
 
-/** Gives a stopped node the state of another replica, even if its files are damaged. */
+/**
+ * Replaces the state of a stopped node with that of another replica, even if the node's files are
+ * damaged.
+ */
 public final class NodeRebuild {
 
     private NodeRebuild() {}

@@ -8,7 +8,10 @@ import io.quorate.server.access.Gate;
 import io.quorate.server.config.NodeConfig;
 import java.util.Optional;
 
-/** The role that this node has among its own users. Other nodes should have the same users. */
+/**
+ * Warns if the users file does not grant this node the role {@code node}. The other nodes should
+ * have the same users, so they would refuse its calls.
+ */
 final class NodeRoleCheck {
 
     private NodeRoleCheck() {}
@@ -25,7 +28,7 @@ final class NodeRoleCheck {
                         own.tls().filter(tls -> tls.trust().isPresent()).flatMap(KvTls::names),
                         own.token(),
                         false);
-        return gate.refusal(asCaller, KvRole.NODE, "asking other nodes")
+        return gate.refusal(asCaller, KvRole.NODE, "calling other nodes")
                 .map(
                         why ->
                                 "is not known as a node to "

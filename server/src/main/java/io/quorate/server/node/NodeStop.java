@@ -5,13 +5,13 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * The reason why a node has stopped for good.
+ * The reason why a node has stopped permanently.
  *
  * @param error the error that stopped it
  */
 public record NodeStop(ConsensusError error) {
 
-    /** Whether a new start helps after each error. This class cannot be used if one is missing. */
+    /** For each error, whether a restart helps. This class fails to load if an error is missing. */
     private static final Map<Class<?>, Boolean> RESTART_HELPS =
             Map.ofEntries(
                     Map.entry(ConsensusError.NotLeader.class, true),
@@ -37,7 +37,7 @@ public record NodeStop(ConsensusError error) {
         for (Class<?> error : ConsensusError.class.getPermittedSubclasses()) {
             if (!RESTART_HELPS.containsKey(error)) {
                 throw new IllegalStateException(
-                        "nobody knows whether a new start helps after " + error.getName());
+                        "RESTART_HELPS has no entry for " + error.getName());
             }
         }
     }
@@ -50,7 +50,7 @@ public record NodeStop(ConsensusError error) {
         return Objects.requireNonNull(RESTART_HELPS.get(error.getClass()));
     }
 
-    /** The error and, if an operator must act, the way out. */
+    /** The error message, with recovery advice if the state has diverged. */
     public String message() {
         return error instanceof ConsensusError.Diverged
                 ? error.message()

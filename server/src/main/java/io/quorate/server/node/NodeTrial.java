@@ -30,18 +30,21 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Finds out whether a stopped node can start on the files in its folder, and changes none. */
+/**
+ * A dry run of a stopped node's start: checks whether it can start on the files in its folder,
+ * without changing them.
+ */
 public final class NodeTrial {
 
     private NodeTrial() {}
 
     /**
-     * Returns if the node can start.
+     * Returns normally if the node can start.
      *
      * @param folder the folder of the node's files
-     * @param log the folder of its log, which may be alone
-     * @param owner what the storage says about the log
-     * @throws RuntimeException as the node throws it at a start
+     * @param log the folder of its log, which may have been copied without the store
+     * @param owner the cluster, node and engine to which the log belongs
+     * @throws RuntimeException the exception that a real start would throw
      */
     public static void run(Path folder, StorageProvider storages, Path log, StorageReport owner) {
         Optional<ConsensusError.Diverged> diverged = new DivergenceMark(folder).read();
@@ -51,7 +54,7 @@ public final class NodeTrial {
         EngineTrial.run(
                 storages,
                 context(storages, log, owner),
-                someMembers(owner.node()),
+                placeholderMembers(owner.node()),
                 engine -> Map.of(),
                 state(folder));
     }
@@ -88,7 +91,10 @@ public final class NodeTrial {
         }
     }
 
-    /** The position of the state in a store of any kind; 0 if there is none. */
+    /**
+     * The applied position of the store in a directory, whichever provider wrote it; 0 if there is
+     * no store.
+     */
     private static long applied(Path directory) {
         for (KvStoreProvider stores : KvStoreProvider.all().all()) {
             Optional<KvStore> found =
@@ -104,8 +110,8 @@ public final class NodeTrial {
         return 0;
     }
 
-    /** A single member would lead at once. */
-    private static List<Member> someMembers(NodeId self) {
+    /** Two placeholder voters. A single voter would elect itself during the dry run. */
+    private static List<Member> placeholderMembers(NodeId self) {
         NodeId other = NodeId.of(self.value() == 1 ? 2 : 1);
         return List.of(Member.voter(self, "here"), Member.voter(other, "nowhere"));
     }

@@ -16,7 +16,10 @@ import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The ways in which a running node leaves its clients and its group before it is closed. */
+/**
+ * Takes a running node out of service before it is closed: after a failure, a divergence, a normal
+ * stop or a kill.
+ */
 @Singleton
 final class Shutdown {
     private static final Logger LOG = LoggerFactory.getLogger(Shutdown.class);

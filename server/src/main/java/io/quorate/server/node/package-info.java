@@ -1,4 +1,4 @@
-/** One node: its parts, wired together from its config. */
+/** One node: the container that creates its parts from its config, and its start and stop. */
 @NullMarked
 package io.quorate.server.node;
 

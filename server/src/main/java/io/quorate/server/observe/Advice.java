@@ -22,11 +22,11 @@ final class Advice {
     private final Map<Integer, String> problems;
     private final OperatorCommands commands;
 
-    /** The commands by their sentences; some sentences have none. */
+    /** For each sentence of advice, its command; an empty string if it has none. */
     private final Map<String, String> advice = new LinkedHashMap<>();
 
     /**
-     * @param problems why nodes did not answer, by their numbers
+     * @param problems why nodes did not answer, by node ID
      */
     Advice(
             ClusterVerdict verdict,
@@ -69,7 +69,9 @@ final class Advice {
         return all;
     }
 
-    /** One command may start several nodes. */
+    /**
+     * Adds the advice to start the lost nodes, grouped by command: one command may start several.
+     */
     private void addStarts(List<Integer> lost) {
         Map<Optional<String>, List<Integer>> byCommand =
                 lost.stream()
@@ -106,8 +108,7 @@ final class Advice {
                             "");
         }
         if (node.diskFull()) {
-            advice.put(
-                    "Make room on the disk of " + name + "; writes begin again by themselves.", "");
+            advice.put("Free space on the disk of " + name + "; writes resume automatically.", "");
         }
         if (node.clockAheadMillis() != 0) {
             advice.put("Set the clock of " + name + " right.", "");

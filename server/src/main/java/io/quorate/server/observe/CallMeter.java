@@ -24,7 +24,7 @@ final class CallMeter {
         OK,
         /** A transaction had read something that has changed since, or is no longer kept. */
         CONFLICT,
-        /** The request makes no sense. */
+        /** The request is invalid. */
         INVALID,
         /** The leader has answered the forwarded call, and has counted its outcome. */
         FORWARDED,
@@ -34,7 +34,7 @@ final class CallMeter {
         REFUSED,
         /** It is unknown whether the call took effect. */
         UNKNOWN,
-        /** A defect. */
+        /** A bug in the node. */
         FAILED
     }
 
@@ -140,7 +140,10 @@ final class CallMeter {
         return interval;
     }
 
-    /** An empty histogram would be searched to its end. */
+    /**
+     * The value at a percentile. An empty histogram is skipped, since it would be scanned to its
+     * end.
+     */
     private static long percentile(Histogram histogram, double percent) {
         return histogram.getTotalCount() == 0 ? 0 : histogram.getValueAtPercentile(percent);
     }

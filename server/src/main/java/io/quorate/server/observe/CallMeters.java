@@ -39,7 +39,7 @@ public final class CallMeters {
     /**
      * Wraps a service.
      *
-     * @param forwardsWrites whether the service passes writes to another node at present
+     * @param forwardsWrites whether the service passes writes to another node right now
      */
     public KvService metered(KvService service, BooleanSupplier forwardsWrites) {
         if (!enabled) {

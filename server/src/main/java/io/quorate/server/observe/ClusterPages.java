@@ -27,8 +27,8 @@ final class ClusterPages {
     }
 
     /**
-     * The verdict, each member, and the advice. Times in texts stand as {@code {milliseconds since
-     * 1970}}, since only the viewer knows the local time.
+     * The verdict, each member, and the advice. Times in texts are written as {@code {milliseconds
+     * since 1970}}, since only the viewer knows the local time.
      *
      * @param isOperator whether the viewer may see the configs of nodes
      */
@@ -37,14 +37,15 @@ final class ClusterPages {
         List<StatusReply> replies = new ArrayList<>();
         Map<Integer, String> problems = new HashMap<>();
         Map<Integer, String> pages = new HashMap<>();
-        watch.look()
+        watch.poll()
                 .forEach(
                         (id, node) -> {
                             pages.put(id, node.page());
                             node.reply().ifPresent(replies::add);
-                            node.problem().ifPresent(why -> problems.put(id, why));
+                            node.problem().ifPresent(problem -> problems.put(id, problem));
                         });
-        ClusterVerdict verdict = losses.steady(ClusterVerdict.of(replies, Instant.now()));
+        ClusterVerdict verdict =
+                losses.withFirstLossTimes(ClusterVerdict.of(replies, Instant.now()));
         OperatorCommands commands = OperatorCommands.of(self, replies, watch.tls(), isOperator);
         return new Json()
                 .put("asked", own.getNode())
@@ -69,7 +70,7 @@ final class ClusterPages {
             Optional<StatusReply> reply =
                     replies.stream().filter(one -> one.getNode() == member.getNode()).findFirst();
             nodes.add(
-                    reply.map(told -> StatusJson.of(member.getClientAddress(), told))
+                    reply.map(status -> StatusJson.of(member.getClientAddress(), status))
                             .orElseGet(
                                     () ->
                                             silent(member, problems.get(member.getNode()))
@@ -85,7 +86,7 @@ final class ClusterPages {
                 .put(
                         "error",
                         member.getClientAddress().isEmpty()
-                                ? "has no client_address, and cannot be asked"
+                                ? "has no client_address, and cannot be polled"
                                 : "does not answer")
                 .put("problem", problem);
     }
@@ -93,12 +94,12 @@ final class ClusterPages {
     /**
      * The last minutes of all nodes.
      *
-     * @param number omits entries up to this number, which this page has already sent
+     * @param number the last entry that the viewer already has; only later ones are returned
      */
     Json past(long number) {
-        Map<Integer, WatchedNode> seen = watch.look();
-        // Read before the nodes, so that entries that arrive in between are sent twice rather than
-        // never.
+        Map<Integer, WatchedNode> seen = watch.poll();
+        // Read before the nodes' entries, so that an entry that arrives in between is sent
+        // twice instead of never.
         long last = watch.last();
         List<Json> seconds = new ArrayList<>();
         List<Json> events = new ArrayList<>();

@@ -59,9 +59,9 @@ final class ClusterWatch implements NodeService {
     /**
      * Polls all members. Waits at most 1 s, and only for those that usually answer.
      *
-     * @return the members by their numbers
+     * @return the members by node ID
      */
-    TreeMap<Integer, WatchedNode> look() {
+    TreeMap<Integer, WatchedNode> poll() {
         StatusReply own = self.status();
         TreeMap<Integer, WatchedNode> seen = new TreeMap<>();
         synchronized (this) {
@@ -87,7 +87,7 @@ final class ClusterWatch implements NodeService {
         return tls;
     }
 
-    /** The highest number among the samples and events that this node has received. */
+    /** The sequence number of the last sample or event that this node has received. */
     long last() {
         return numbers.get();
     }

@@ -35,12 +35,12 @@ final class HttpFrontEnd implements AutoCloseable {
     private static final int CONNECTIONS_MAX = 256;
     private static final int REQUEST_SECONDS_MAX = 10;
 
-    /** How often the JDK looks for late requests. Each look wakes an idle node. */
+    /** How often the JDK checks for requests that have timed out. Each check wakes an idle node. */
     private static final int TIMER_MILLIS = 5_000;
 
     static {
-        // A client that sends its request byte by byte must not hold a thread. The JDK reads these
-        // once.
+        // A client that sends its request byte by byte must not hold a thread. The JDK
+        // reads these properties only once.
         setDefault("sun.net.httpserver.maxReqTime", REQUEST_SECONDS_MAX);
         setDefault("sun.net.httpserver.maxRspTime", REQUEST_SECONDS_MAX);
         setDefault("sun.net.httpserver.timerMillis", TIMER_MILLIS);
@@ -173,14 +173,14 @@ final class HttpFrontEnd implements AutoCloseable {
      * @param method in upper case
      * @param path decoded
      * @param query the text after the question mark, not decoded; null if there is none
-     * @param host the name by which the client calls this server
+     * @param host the {@code Host} header
      * @param caller the client
      */
     record Request(
             String method, String path, @Nullable String query, String host, KvCaller caller) {
 
         /** Whether it comes from this machine. */
-        boolean fromHere() {
+        boolean isFromLoopback() {
             return caller.address().filter(InetAddress::isLoopbackAddress).isPresent();
         }
     }
@@ -188,7 +188,7 @@ final class HttpFrontEnd implements AutoCloseable {
     /**
      * A reply.
      *
-     * @param headers the headers that not every reply has
+     * @param headers headers in addition to those of every reply
      */
     record Reply(int status, String contentType, Bytes body, Map<String, String> headers) {
 

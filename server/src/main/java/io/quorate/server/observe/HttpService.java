@@ -46,7 +46,7 @@ final class HttpService implements NodeService {
         http = new HttpFrontEnd(config, created);
         ports.setHttpAddress(http.address());
         LOG.info(
-                "node {} shows itself at {}://{}",
+                "node {} serves its pages at {}://{}",
                 config.self(),
                 config.httpTls() ? "https" : "http",
                 http.address());

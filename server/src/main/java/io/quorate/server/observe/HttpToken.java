@@ -6,10 +6,7 @@ import java.util.Base64;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads the token of an HTTP request: a bearer token, or the password that a browser asks its user
- * for.
- */
+/** Reads the token of an HTTP request: a bearer token, or the password of basic authentication. */
 final class HttpToken {
 
     private static final String BEARER = "Bearer ";
@@ -17,7 +14,10 @@ final class HttpToken {
 
     private HttpToken() {}
 
-    /** The token in a header; a token of no user if the header makes no sense. */
+    /**
+     * The token in an {@code Authorization} header. A malformed header yields a token that matches
+     * no user.
+     */
     static Optional<KvToken> in(@Nullable String authorization) {
         if (authorization == null) {
             return Optional.empty();
@@ -36,7 +36,9 @@ final class HttpToken {
         return text.regionMatches(true, 0, scheme, 0, scheme.length());
     }
 
-    /** The password. The name before the colon is ignored, since the token has it, too. */
+    /**
+     * The password. The name before the colon is ignored, since the token contains the user's name.
+     */
     private static String password(String encoded) {
         try {
             String pair = new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8);

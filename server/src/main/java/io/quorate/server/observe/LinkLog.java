@@ -7,7 +7,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Logs when links to other nodes are lost and restored. Called by one thread. */
+/** Records an event when the link to a peer is lost or restored. Called by one thread. */
 final class LinkLog {
 
     private final Consumer<PastEvent.Builder> events;
@@ -19,22 +19,22 @@ final class LinkLog {
     }
 
     /** Compares the links with those of the last status. */
-    void look(StatusReply status) {
+    void compare(StatusReply status) {
         for (LinkStatus link : status.getLinksList()) {
             int node = link.getNode();
             if (link.getConnected()) {
                 connected.add(node);
                 if (lost.remove(node)) {
-                    tell(status, "link_connected", "connected to node " + node + " again");
+                    record(status, "link_connected", "connected to node " + node + " again");
                 }
             } else if (connected.remove(node)) {
                 lost.add(node);
-                tell(status, "link_lost", "lost the connection to node " + node);
+                record(status, "link_lost", "lost the connection to node " + node);
             }
         }
     }
 
-    private void tell(StatusReply status, String kind, String detail) {
+    private void record(StatusReply status, String kind, String detail) {
         events.accept(
                 PastEvent.newBuilder()
                         .setKind(kind)

@@ -8,8 +8,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The times at which nodes were lost. Each check of a cluster finds a slightly different time,
- * since answers have different ages; the first one stays. Any thread may call it.
+ * Keeps the displayed time at which a node was lost stable. Each poll computes a slightly different
+ * time, since the responses have different ages, so the first one is kept. Thread-safe.
  */
 final class LossTimes {
 
@@ -17,16 +17,16 @@ final class LossTimes {
 
     private final Map<Integer, Instant> known = new HashMap<>();
 
-    /** The verdict with the times of earlier checks. */
-    synchronized ClusterVerdict steady(ClusterVerdict verdict) {
+    /** The same verdict, with each time of loss as it was first computed. */
+    synchronized ClusterVerdict withFirstLossTimes(ClusterVerdict verdict) {
         return new ClusterVerdict(
                 verdict.state(),
                 verdict.leader(),
-                verdict.nodes().stream().map(this::steady).toList(),
+                verdict.nodes().stream().map(this::withFirstLossTimes).toList(),
                 verdict.bearableLosses());
     }
 
-    private NodeVerdict steady(NodeVerdict node) {
+    private NodeVerdict withFirstLossTimes(NodeVerdict node) {
         return node.since()
                 .map(found -> known.merge(node.node(), found, LossTimes::first))
                 .map(node::lostAt)

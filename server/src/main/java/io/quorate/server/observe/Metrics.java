@@ -98,7 +98,10 @@ final class Metrics implements AutoCloseable {
         bindIfReadable(registry, "open files", FileDescriptorMetrics::new);
     }
 
-    /** Java fails to describe the system under some layouts of cgroups; a node serves without. */
+    /**
+     * Binds optional metrics of the system. Java cannot read them under some cgroup layouts, and
+     * the node then runs without them.
+     */
     static void bindIfReadable(
             PrometheusMeterRegistry registry, String subject, Supplier<MeterBinder> metrics) {
         try {
@@ -171,8 +174,8 @@ final class Metrics implements AutoCloseable {
         store("history.versions", "Versions with a history.", KvStatistics::historyVersions);
         store("history.bytes", "The bytes of old versions.", KvStatistics::historyBytes);
         store("sessions", "Sessions that are open.", KvStatistics::sessions);
-        store("keys", "The approximate number of keys.", kept -> kept.size().keys());
-        store("bytes", "The approximate bytes of keys and values.", kept -> kept.size().bytes());
+        store("keys", "The approximate number of keys.", stats -> stats.size().keys());
+        store("bytes", "The approximate bytes of keys and values.", stats -> stats.size().bytes());
     }
 
     private void store(String name, String description, ToDoubleFunction<KvStatistics> value) {

@@ -50,7 +50,7 @@ public final class NodeHistory implements NodeService {
         long now = scheduler.nanoTime();
         StatusReply status = report.progress();
         footprint.count(status.getApplied());
-        links.look(status);
+        links.compare(status);
         seconds.add(
                 RecentSeconds.second(
                         now - sampledNanos,
@@ -93,7 +93,7 @@ public final class NodeHistory implements NodeService {
         events.add(PastEvent.newBuilder().setKind("repaired").setDetail(what));
     }
 
-    /** Records that another engine serves the node. */
+    /** Records a change of engine. */
     public void engineChanged(Generation generation) {
         events.add(
                 PastEvent.newBuilder()

@@ -19,12 +19,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Commands for this cluster, ready to be run as they are. */
+/**
+ * Builds the command lines that the cluster page offers, with all options needed to run them
+ * unchanged.
+ */
 final class OperatorCommands {
 
     /**
-     * Matches a node's process with only a config and a number as its options. A node that is
-     * restarted without its other options may find an empty folder, and lose its vote.
+     * Matches the command line of a node whose only options are its config and ID. Other nodes get
+     * no start command: restarted without its other options, a node may find an empty folder and
+     * lose its vote.
      */
     private static final Pattern SERVE =
             Pattern.compile(
@@ -44,8 +48,8 @@ final class OperatorCommands {
 
     /**
      * @param program the command to type for {@code quorate}
-     * @param config the config that starts nodes, if no other option is needed and the reader may
-     *     know it
+     * @param config the config that starts nodes; empty if other options are needed too, or the
+     *     viewer may not see its path
      * @param folder the folder of a cluster that {@code quorate up} started
      * @param access the options with which clients reach the cluster, a space before each
      */
@@ -59,7 +63,7 @@ final class OperatorCommands {
     /**
      * Commands for the cluster of a node.
      *
-     * @param isOperator whether the reader may know the folders of the node's machine
+     * @param isOperator whether the viewer may see paths on the node's machine
      */
     static OperatorCommands of(
             NodeView self, List<StatusReply> replies, Optional<KvTls> tls, boolean isOperator) {
@@ -87,7 +91,9 @@ final class OperatorCommands {
                         isOperator ? tls : tls.map(files -> NO_FILES)));
     }
 
-    /** Whether a node has settings that another shell would not give it. */
+    /**
+     * Whether environment variables supply settings, which a start from another shell would lack.
+     */
     static boolean isSetByVariables(Set<String> settings, Map<String, String> environment) {
         return settings.stream()
                 .map(ConfigReader::environmentName)
@@ -100,7 +106,7 @@ final class OperatorCommands {
                 files -> {
                     options.append(files.trust().isEmpty() ? " --tls" : "");
                     add(options, " --tls-trust ", files.trust());
-                    // Nodes with trusted authorities ask clients for a certificate.
+                    // A node with trusted authorities requests a certificate from its clients.
                     if (files.trust().isPresent()) {
                         add(options, " --tls-certificate ", files.certificate());
                         add(options, " --tls-key ", files.key());
@@ -113,7 +119,10 @@ final class OperatorCommands {
         file.ifPresent(path -> options.append(name).append(word(path.toAbsolutePath())));
     }
 
-    /** The reader may be in another folder than the person who started the node. */
+    /**
+     * The command's name as typed, made absolute if it is a path, since the viewer may be in
+     * another directory.
+     */
     static String program(String typed) {
         return typed.contains("/") ? word(Path.of(typed).toAbsolutePath().normalize()) : typed;
     }
@@ -126,13 +135,16 @@ final class OperatorCommands {
                 : Optional.empty();
     }
 
-    /** The folder of {@code quorate up} has the PIDs of its processes beside the config. */
+    /** The config's folder, if {@code quorate up} started this node: then its PID file is there. */
     static Optional<Path> folder(Path config, int self) {
         return Optional.ofNullable(config.getParent())
                 .filter(folder -> Files.exists(folder.resolve("run/node-" + self + ".pid")));
     }
 
-    /** Starts a node that is down; empty if this node was started with more than its config. */
+    /**
+     * The command that starts a node; empty if this node was started with more than a config and an
+     * ID.
+     */
     Optional<String> start(int node) {
         return folder.map(path -> program + " up --dir " + word(path))
                 .or(
@@ -146,7 +158,7 @@ final class OperatorCommands {
                                                         + node));
     }
 
-    /** A command that speaks to the cluster. */
+    /** A client command, with the options that connect it to this cluster. */
     String of(String words) {
         return program + " " + words + folder.map(path -> " --dir " + word(path)).orElse(access);
     }
@@ -157,7 +169,7 @@ final class OperatorCommands {
         return PLAIN.matcher(text).matches() ? text : "'" + text.replace("'", "'\\''") + "'";
     }
 
-    /** The commands of operators for a healthy cluster. */
+    /** The everyday commands for a healthy cluster. */
     List<Json> all(ClusterVerdict verdict) {
         List<Json> all = new ArrayList<>();
         all.add(line("See the same in a terminal:", of("status")));

@@ -34,7 +34,7 @@ final class Pages implements HttpFrontEnd.Responder {
 
     private static final int READY_SECONDS_MAX = 2;
 
-    /** The scripts of the page for people. */
+    /** The scripts of the cluster page. */
     private static final List<String> SCRIPTS =
             List.of(
                     "cluster.js",
@@ -115,9 +115,9 @@ final class Pages implements HttpFrontEnd.Responder {
                 .orElseGet(() -> page.answer().apply(request));
     }
 
-    private static Reply refused(KvFailure why) {
-        String text = String.valueOf(why.getMessage());
-        return why.detail().getCode().equals(KvErrorCode.UNAUTHENTICATED)
+    private static Reply refused(KvFailure problem) {
+        String text = String.valueOf(problem.getMessage());
+        return problem.detail().getCode().equals(KvErrorCode.UNAUTHENTICATED)
                 ? Reply.text(401, text).with("WWW-Authenticate", "Basic realm=\"quorate\"")
                 : Reply.text(403, text);
     }
@@ -133,7 +133,9 @@ final class Pages implements HttpFrontEnd.Responder {
         }
     }
 
-    /** A replica that has failed stays so until its process is started again. */
+    /**
+     * The liveness probe. It fails once the replica has failed, since only a restart helps then.
+     */
     private Reply live() {
         StatusReply status = view.status();
         return NodeHealth.of(status) == NodeHealth.FAILED
@@ -142,12 +144,13 @@ final class Pages implements HttpFrontEnd.Responder {
     }
 
     private Reply ready() {
-        Optional<String> why;
+        Optional<String> problem;
         try {
-            why = view.notReady().toCompletableFuture().get(READY_SECONDS_MAX, TimeUnit.SECONDS);
+            problem =
+                    view.notReady().toCompletableFuture().get(READY_SECONDS_MAX, TimeUnit.SECONDS);
         } catch (TimeoutException e) {
             StatusReply status = view.status();
-            why =
+            problem =
                     Optional.of(
                             "is behind: it has applied position "
                                     + status.getApplied()
@@ -158,9 +161,9 @@ final class Pages implements HttpFrontEnd.Responder {
             throw new IllegalStateException(e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            why = Optional.of("is stopping");
+            problem = Optional.of("is stopping");
         }
-        return why.map(reason -> Reply.text(503, "not ready: the node " + reason))
+        return problem.map(reason -> Reply.text(503, "not ready: the node " + reason))
                 .orElseGet(() -> Reply.text(200, "ready"));
     }
 
@@ -178,7 +181,10 @@ final class Pages implements HttpFrontEnd.Responder {
     private Reply clusterPast(Request request) {
         return number(request, "after")
                 .map(after -> Reply.json(cluster.past(after)))
-                .orElseGet(() -> Reply.text(400, "after must be a number that this page has told"));
+                .orElseGet(
+                        () ->
+                                Reply.text(
+                                        400, "after must be a number that this page has returned"));
     }
 
     private Reply history(Request request) {
@@ -215,31 +221,31 @@ final class Pages implements HttpFrontEnd.Responder {
         if (!request.method().equals("PUT")) {
             return Reply.text(200, Logging.level().orElse("unknown"));
         }
-        // The name in the request counts, too: another site may have pointed its own name at this
-        // machine.
-        if (!request.fromHere() || !isLoopback(request.host())) {
+        // Check the Host header too: with DNS rebinding, another site can point its own
+        // name at this machine.
+        if (!request.isFromLoopback() || !isLoopback(request.host())) {
             return Reply.text(
                     403, "the level is changed from the node's own machine, at localhost");
         }
-        String asked = parameter(request, "level").orElse("").toUpperCase(Locale.ROOT);
+        String requested = parameter(request, "level").orElse("").toUpperCase(Locale.ROOT);
         for (LogConfig.Level level : LogConfig.Level.values()) {
-            if (level.name().equals(asked)) {
+            if (level.name().equals(requested)) {
                 return Logging.setLevel(level)
-                        ? Reply.text(200, asked.toLowerCase(Locale.ROOT))
+                        ? Reply.text(200, requested.toLowerCase(Locale.ROOT))
                         : Reply.text(409, "the process does not log through logback");
             }
         }
-        return Reply.text(400, "say PUT /log-level?level=error, warn, info or debug");
+        return Reply.text(400, "use PUT /log-level?level=error, warn, info or debug");
     }
 
-    /** Whether the host in a request is a name that every machine has for itself alone. */
+    /** Whether a {@code Host} header names the loopback interface. */
     private static boolean isLoopback(String hostHeader) {
         // The port is absent if it is the default one.
         return HostPort.isLoopback(
                 HostPort.findLenient(hostHeader).map(HostPort::host).orElse(hostHeader));
     }
 
-    /** A number of the query; 0 if it is not given, empty if it is none. */
+    /** A numeric query parameter; 0 if it is absent, empty if it is not a number. */
     private static Optional<Long> number(Request request, String name) {
         try {
             return Optional.of(Long.parseLong(parameter(request, name).orElse("0")));

@@ -7,12 +7,12 @@ import io.quorate.server.json.Json;
 import java.util.List;
 import java.util.function.Function;
 
-/** Writes the past of a node for pages and scripts. */
+/** Converts a node's recent samples and events to JSON. */
 final class PastJson {
 
     private PastJson() {}
 
-    /** Adds seconds as columns. */
+    /** Adds the samples as columns: one array for each field. */
     static Json addSeconds(Json json, List<PastSecond> seconds) {
         return json.put("atMillis", column(seconds, PastSecond::getAtMillis))
                 .put("writesPerSecond", column(seconds, PastSecond::getWrites))
@@ -33,7 +33,7 @@ final class PastJson {
         return seconds.stream().map(value).toList();
     }
 
-    /** On a leader, the positions that each other node lacks, by its number. */
+    /** On a leader, the positions that each other node lacks, by node ID. */
     private static Json behind(PastSecond second) {
         Json behind = new Json();
         for (PastLag lag : second.getLagsList()) {

@@ -8,17 +8,18 @@ import io.quorate.kv.v1.StatusReply;
 import java.util.List;
 import java.util.Queue;
 
-/** The last minutes of a node, second by second, for plots. Any thread may call it. */
+/** One sample for each second of a node's last minutes, for plots. Thread-safe. */
 final class RecentSeconds {
 
     static final int SECONDS_MAX = 600;
 
     private final Queue<PastSecond> seconds = EvictingQueue.create(SECONDS_MAX);
 
-    /** Adds a second that ends now. */
+    /** Adds the sample of the second that ends now. */
     synchronized void add(PastSecond.Builder second) {
 
-        // The time is set here, so that each caller gets this second now or at its next call.
+        // The time is set under the lock, so that no reader skips this sample by asking
+        // for later ones.
         seconds.add(second.setAtMillis(System.currentTimeMillis()).build());
     }
 
@@ -28,9 +29,9 @@ final class RecentSeconds {
     }
 
     /**
-     * The work of a node in one second.
+     * Builds the sample of one second.
      *
-     * @param nanos its real length
+     * @param nanos the actual length of that second
      * @param writes the writes that ended in it
      * @param reads the reads that ended in it
      * @param status the status at its end

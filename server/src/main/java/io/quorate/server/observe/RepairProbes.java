@@ -19,7 +19,10 @@ public final class RepairProbes {
         this.config = config;
     }
 
-    /** Listens, unless it does already. A repair does not wait for the address. */
+    /**
+     * Starts to listen, unless it already does. If the address is taken, the repair continues
+     * without probes.
+     */
     public void start() {
         if (http != null || config.httpAddress().isEmpty()) {
             return;

@@ -18,76 +18,83 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last answer of one member, and its last minutes. The member is asked again only when the
- * answer is old.
+ * Caches the last status of one member, and its recent samples and events. The member is polled
+ * again only when the cached status is old.
  */
 final class WatchedNode {
 
-    /** An answer serves all viewers for this long. */
+    /** How long a cached status serves all viewers. */
     private static final long FRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(900);
 
-    /** A member that did not answer longer ago may be back. */
+    /**
+     * After this time without a poll, an unresponsive member may be back, and viewers wait for it
+     * again.
+     */
     private static final long SILENT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /** Clocks that differ by less are taken for the same. */
+    /**
+     * A smaller difference between the member's clock and this node's is not corrected in
+     * timestamps.
+     */
     private static final long CLOCKS_DIFFER_MILLIS = 500;
 
-    /** A past second or event, numbered in the order of arrival at this node. */
-    private record Told<T>(long number, T what) {}
+    /** A sample or event, with its sequence number in the order of arrival at this node. */
+    private record Numbered<T>(long number, T entry) {}
 
-    private final Function<StatusRequest, CompletableFuture<StatusReply>> ask;
+    private final Function<StatusRequest, CompletableFuture<StatusReply>> request;
     private final LongSupplier numbers;
     private final LongSupplier nanoTime;
-    private final Queue<Told<PastSecond>> seconds = EvictingQueue.create(RecentSeconds.SECONDS_MAX);
-    private final Queue<Told<PastEvent>> events = EvictingQueue.create(RecentEvents.EVENTS_MAX);
-    private CompletableFuture<Void> answer = CompletableFuture.completedFuture(null);
-    private long askedNanos;
-    private long askedUntilMillis;
-    private boolean answers = true;
+    private final Queue<Numbered<PastSecond>> seconds =
+            EvictingQueue.create(RecentSeconds.SECONDS_MAX);
+    private final Queue<Numbered<PastEvent>> events = EvictingQueue.create(RecentEvents.EVENTS_MAX);
+    private CompletableFuture<Void> poll = CompletableFuture.completedFuture(null);
+    private long polledNanos;
+    private long receivedUntilMillis;
+    private boolean responsive = true;
     private String page = "";
     private @Nullable StatusReply reply;
     private @Nullable Throwable failure;
 
     /**
-     * @param ask sends a request to the member
-     * @param numbers gives the next number for {@link Told}
+     * @param request sends a request to the member
+     * @param numbers returns the next sequence number
      */
     WatchedNode(
-            Function<StatusRequest, CompletableFuture<StatusReply>> ask,
+            Function<StatusRequest, CompletableFuture<StatusReply>> request,
             LongSupplier numbers,
             LongSupplier nanoTime) {
-        this.ask = ask;
+        this.request = request;
         this.numbers = numbers;
         this.nanoTime = nanoTime;
-        this.askedNanos = nanoTime.getAsLong() - FRESH_NANOS;
+        this.polledNanos = nanoTime.getAsLong() - FRESH_NANOS;
     }
 
     /**
-     * Asks the member again if its answer is old.
+     * Polls the member if the cached status is old.
      *
-     * @return completes when there is something new; at once for a member that did not answer
-     *     before, so that no viewer waits for it twice
+     * @return completes when the poll ends; at once if the last poll failed, so that viewers do not
+     *     keep waiting for a member that is down
      */
     synchronized CompletableFuture<Void> refresh() {
         long now = nanoTime.getAsLong();
-        if (answer.isDone() && now - askedNanos >= FRESH_NANOS) {
-            answers |= now - askedNanos >= SILENT_NANOS;
-            askedNanos = now;
-            StatusRequest request =
-                    StatusRequest.newBuilder().setPastAfterMillis(askedUntilMillis).build();
-            answer = ask.apply(request).handle(this::answered);
+        if (poll.isDone() && now - polledNanos >= FRESH_NANOS) {
+            responsive |= now - polledNanos >= SILENT_NANOS;
+            polledNanos = now;
+            StatusRequest next =
+                    StatusRequest.newBuilder().setPastAfterMillis(receivedUntilMillis).build();
+            poll = request.apply(next).handle(this::onResponse);
         }
-        return answers ? answer : CompletableFuture.completedFuture(null);
+        return responsive ? poll : CompletableFuture.completedFuture(null);
     }
 
-    private synchronized @Nullable Void answered(
-            @Nullable StatusReply news, @Nullable Throwable why) {
-        answers = why == null;
-        failure = why;
-        reply = news;
-        page = news == null ? page : news.getPage();
-        if (news != null && news.hasPast()) {
-            remember(news.getPast());
+    private synchronized @Nullable Void onResponse(
+            @Nullable StatusReply status, @Nullable Throwable error) {
+        responsive = error == null;
+        failure = error;
+        reply = status;
+        page = status == null ? page : status.getPage();
+        if (status != null && status.hasPast()) {
+            remember(status.getPast());
         }
         return null;
     }
@@ -101,41 +108,41 @@ final class WatchedNode {
         for (PastEvent event : past.getEventsList()) {
             add(events, event.toBuilder().setAtMillis(event.getAtMillis() - shift).build());
         }
-        askedUntilMillis = past.getNowMillis();
+        receivedUntilMillis = past.getNowMillis();
     }
 
-    private <T> void add(Queue<Told<T>> told, T what) {
-        told.add(new Told<>(numbers.getAsLong(), what));
+    private <T> void add(Queue<Numbered<T>> entries, T entry) {
+        entries.add(new Numbered<>(numbers.getAsLong(), entry));
     }
 
-    /** Its last answer; empty if it did not answer the last question. */
+    /** The member's status; empty if the last poll failed. */
     synchronized Optional<StatusReply> reply() {
         return Optional.ofNullable(reply);
     }
 
-    /** The address of its page when it last answered; empty if none is known. */
+    /** The URL of the member's page in its last response; empty if none is known. */
     synchronized String page() {
         return page;
     }
 
-    /** Why it did not answer the last question; empty if it did. */
+    /** Why the last poll failed; empty if it succeeded. */
     synchronized Optional<String> problem() {
         return Optional.ofNullable(failure)
                 .map(Failures::unwrap)
                 .map(known -> Objects.requireNonNullElse(known.getMessage(), known.toString()));
     }
 
-    /** The seconds with a higher number, oldest first. */
+    /** The samples after a sequence number, oldest first. */
     synchronized List<PastSecond> secondsAfter(long number) {
         return after(seconds, number);
     }
 
-    /** The events with a higher number, oldest first. */
+    /** The events after a sequence number, oldest first. */
     synchronized List<PastEvent> eventsAfter(long number) {
         return after(events, number);
     }
 
-    private static <T> List<T> after(Queue<Told<T>> told, long number) {
-        return told.stream().filter(one -> one.number() > number).map(Told::what).toList();
+    private static <T> List<T> after(Queue<Numbered<T>> entries, long number) {
+        return entries.stream().filter(one -> one.number() > number).map(Numbered::entry).toList();
     }
 }

@@ -1,4 +1,4 @@
-/** The pages of a node over HTTP: health, metrics, status, and one page for people. */
+/** The pages of a node over HTTP: health, metrics, status, and the cluster page. */
 @NullMarked
 package io.quorate.server.observe;
 

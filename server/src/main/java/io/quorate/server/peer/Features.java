@@ -19,7 +19,10 @@ import java.util.stream.Stream;
  */
 public record Features(Map<ProgramId, String> jars) {
 
-    /** The features of a build without programs. Every later build has at least {@code ttl}. */
+    /**
+     * The features of a build without programs. Every later build has at least the program {@code
+     * ttl}.
+     */
     public static final Features NONE = new Features(Map.of());
 
     /** The features of this node. */

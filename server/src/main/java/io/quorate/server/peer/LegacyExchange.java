@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Fills the {@link PeerDirectory} for peers whose build sends no {@link NodeInfo}, and answers
  * their requests. Such a build has one message each for its programs, clock and client address, and
- * shows its disk and digests at its client port. All its state belongs to the scheduler.
+ * reports its disk and digests at its client port. Only the scheduler's thread uses this state.
  */
 @Singleton
 @Replicated
@@ -122,7 +122,10 @@ public final class LegacyExchange {
         }
     }
 
-    /** Lost messages look like a build without programs, and a peer that is down cannot object. */
+    /**
+     * Forgets that a disconnected peer seemed to run a build without programs. Lost messages give
+     * the same impression, and a peer that is down cannot correct it.
+     */
     void disconnected(NodeId id) {
         peers.remove(id);
         if (directory.features(id).equals(Optional.of(Features.NONE))) {
@@ -130,7 +133,7 @@ public final class LegacyExchange {
         }
     }
 
-    /** Stops listening to a peer that has sent a {@link NodeInfo}. */
+    /** Ignores the legacy messages of a peer from now on, since it has sent a {@link NodeInfo}. */
     void superseded(NodeId id) {
         peers.remove(id);
     }
@@ -172,7 +175,10 @@ public final class LegacyExchange {
         }
     }
 
-    /** A request carries the sender's own value, as a response does. */
+    /**
+     * Records the value in a message, and responds if it is a request. Requests carry the sender's
+     * value too.
+     */
     private void receive(Envelope envelope) {
         Peer peer = peers.get(envelope.from());
         try {

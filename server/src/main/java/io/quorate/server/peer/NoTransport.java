@@ -54,6 +54,6 @@ public final class NoTransport implements Transport {
 
     @Override
     public void close() {
-        // Nothing is held.
+        // There is nothing to release.
     }
 }

@@ -27,9 +27,9 @@ public final class PeerConnections implements AutoCloseable {
     private static final long IDLE_NANOS_MAX = TimeUnit.MINUTES.toNanos(5);
 
     /**
-     * A connection.
+     * A connection to one node's client port.
      *
-     * @param reach whether the node was reachable at the last forwarded call
+     * @param reach tracks whether forwarded calls reach the node
      */
     public record Peer(KvConnection connection, Reach reach) {
         private void close() {
@@ -38,11 +38,11 @@ public final class PeerConnections implements AutoCloseable {
         }
     }
 
-    private static final class Slot {
+    private static final class Entry {
         final CompletableFuture<Peer> peer;
         long usedNanos;
 
-        Slot(CompletableFuture<Peer> peer) {
+        Entry(CompletableFuture<Peer> peer) {
             this.peer = peer;
         }
     }
@@ -50,7 +50,7 @@ public final class PeerConnections implements AutoCloseable {
     private final Function<String, KvConnection> connect;
     private final Executor connector;
     private final LongSupplier nanoTime;
-    private final Map<String, Slot> byAddress = new HashMap<>();
+    private final Map<String, Entry> byAddress = new HashMap<>();
     private boolean closed;
 
     /**
@@ -74,7 +74,7 @@ public final class PeerConnections implements AutoCloseable {
 
     /** The connection to an address. It reconnects at once if it is waiting for a retry. */
     public CompletableFuture<Peer> to(String address) {
-        return slot(address)
+        return entry(address)
                 .thenApply(
                         peer -> {
                             peer.connection().reconnect();
@@ -82,18 +82,18 @@ public final class PeerConnections implements AutoCloseable {
                         });
     }
 
-    private synchronized CompletableFuture<Peer> slot(String address) {
+    private synchronized CompletableFuture<Peer> entry(String address) {
         if (closed) {
             return CompletableFuture.failedFuture(
                     KvFailure.silence(KvErrorCode.CLOSED, "this node is stopping", false));
         }
-        Slot slot = byAddress.get(address);
-        if (slot == null || slot.peer.isCompletedExceptionally()) {
-            slot = new Slot(CompletableFuture.supplyAsync(() -> peer(address), connector));
-            byAddress.put(address, slot);
+        Entry entry = byAddress.get(address);
+        if (entry == null || entry.peer.isCompletedExceptionally()) {
+            entry = new Entry(CompletableFuture.supplyAsync(() -> peer(address), connector));
+            byAddress.put(address, entry);
         }
-        slot.usedNanos = nanoTime.getAsLong();
-        return slot.peer;
+        entry.usedNanos = nanoTime.getAsLong();
+        return entry.peer;
     }
 
     private Peer peer(String address) {
@@ -111,16 +111,16 @@ public final class PeerConnections implements AutoCloseable {
     /** Closes the connections that were not used for a long time. May block. */
     public void closeIdle() {
         long now = nanoTime.getAsLong();
-        closeIf(slot -> now - slot.usedNanos > IDLE_NANOS_MAX);
+        closeIf(entry -> now - entry.usedNanos > IDLE_NANOS_MAX);
     }
 
-    private void closeIf(Predicate<Slot> condition) {
-        List<Slot> removed;
+    private void closeIf(Predicate<Entry> condition) {
+        List<Entry> removed;
         synchronized (this) {
             removed = byAddress.values().stream().filter(condition).toList();
             byAddress.values().removeAll(removed);
         }
-        removed.forEach(slot -> slot.peer.thenAccept(Peer::close));
+        removed.forEach(entry -> entry.peer.thenAccept(Peer::close));
     }
 
     @Override
@@ -128,6 +128,6 @@ public final class PeerConnections implements AutoCloseable {
         synchronized (this) {
             closed = true;
         }
-        closeIf(slot -> true);
+        closeIf(entry -> true);
     }
 }

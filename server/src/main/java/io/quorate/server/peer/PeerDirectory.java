@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * What the peers have reported about themselves. {@link PeerExchange} fills it, and every other
- * part of the server reads it instead of asking a peer. Thread-safe.
+ * part of the server reads it instead of sending its own requests. Thread-safe.
  */
 @Singleton
 public final class PeerDirectory {
@@ -63,8 +63,8 @@ public final class PeerDirectory {
     }
 
     /**
-     * Whether every one of these members runs with a feature right now. A member that is down does
-     * not count, since it may restart with an older build.
+     * Whether all these members are running with a feature right now. A member that is down counts
+     * as lacking it, since it may restart with an older build.
      */
     public boolean allSupport(ProgramId feature, List<NodeId> members) {
         List<PeerLink> links = transport.links();
@@ -107,7 +107,7 @@ public final class PeerDirectory {
         features.put(newcomer, reported);
     }
 
-    /** Whether a peer is connected. */
+    /** Whether at least one peer is connected. */
     public boolean isAnyConnected() {
         return transport.links().stream().anyMatch(PeerLink::connected);
     }
@@ -154,7 +154,7 @@ public final class PeerDirectory {
     /**
      * Records the fields that a peer has reported, and keeps the others.
      *
-     * @param connection the {@link PeerLink#connects} of the connection that was asked
+     * @param connection the {@link PeerLink#connects} of the connection that carried the request
      * @throws io.quorate.kv.KvException if a feature is invalid; nothing is recorded then
      */
     void record(NodeId peer, long connection, NodeInfo info) {

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Polls each connected peer for its {@link NodeInfo} once a second, and answers the peers' polls.
- * All its state belongs to the scheduler.
+ * Only the scheduler's thread uses this state.
  *
  * <p>Invariant: a response counts only if its request was sent over the present connection, and
  * after that of the last response that counted. So a delayed or duplicated message never brings
@@ -39,7 +39,10 @@ public final class PeerExchange implements NodeService {
 
     private static final long PERIOD_MILLIS = 1_000;
 
-    /** The period while a peer is down or has just connected. Calls of programs wait for those. */
+    /**
+     * The period while a peer is down or has just connected, since calls of programs wait for its
+     * first report.
+     */
     private static final long SHORT_PERIOD_MILLIS = 200;
 
     /** The number of short periods after which a silent peer is polled at the normal period. */
@@ -87,7 +90,8 @@ public final class PeerExchange implements NodeService {
         this.legacy = legacy;
         this.parts = parts;
         this.scheduler = scheduler;
-        // Apart from the IDs of an earlier boot, whose responses may still be in flight.
+        // Starts above the request IDs of an earlier boot, whose responses may still be in
+        // flight.
         this.lastId = scheduler.wallMillis() << 10;
         transport.listen(
                 ReservedGroups.NODE_INFO,

@@ -9,7 +9,10 @@ import io.quorate.server.config.NodeConfig;
 
 /** Sends the server's own messages, outside any consensus group. */
 record PeerSender(NodeConfig config, Transport transport) {
-    /** The kinds of envelope, the same in every reserved group of the server. */
+    /**
+     * The kind of a request's envelope. The kinds are the same in all reserved groups of the
+     * server.
+     */
     static final int REQUEST = 0;
 
     static final int RESPONSE = 1;

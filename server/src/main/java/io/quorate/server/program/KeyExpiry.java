@@ -18,7 +18,7 @@ import java.util.concurrent.CompletionStage;
 
 /**
  * Proposes a time tick, the command that deletes expired keys, whenever a deadline is due. Only the
- * leader does, and only if every member can apply it.
+ * leader proposes it, and only if every member can apply it.
  */
 @Singleton
 public final class KeyExpiry implements NodeService {
@@ -88,13 +88,13 @@ public final class KeyExpiry implements NodeService {
             return RecurringTask.againAfter(RETRY_MILLIS);
         }
         return database.execute(new KvCommand.Tick(), Optional.empty())
-                .thenApply(version -> pauseAfterTick());
+                .thenApply(version -> pauseAfterTimeTick());
     }
 
     /**
      * One time tick deletes a bounded number of keys; if more are due, the next follows at once.
      */
-    private long pauseAfterTick() {
+    private long pauseAfterTimeTick() {
         Deadlines deadlines = deadlines();
         return deadlines.next() <= deadlines.timeMillis() ? 0 : PAUSE_MILLIS;
     }

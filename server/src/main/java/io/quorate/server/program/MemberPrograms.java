@@ -23,8 +23,8 @@ import java.util.stream.Collectors;
 /**
  * Decides which version of a program the members can run. Thread-safe.
  *
- * <p>A member's last report counts. Without one, the state's record of earlier calls counts, so
- * programs keep running while a minority is down.
+ * <p>Each member's last report counts. If a member has not reported, the state's record of who took
+ * part in earlier calls counts, so programs keep running while a minority is down.
  */
 @Singleton
 public final class MemberPrograms {
@@ -77,12 +77,17 @@ public final class MemberPrograms {
                 .anyMatch(use -> use.members().contains(member));
     }
 
-    /** The newest version of a program that all members have, unless a newer one is in use. */
+    /**
+     * The newest version of a program that all members have; empty if there is none, or if a newer
+     * version has already been called.
+     */
     Optional<ProgramId> common(String name, List<NodeId> members) {
         return versions(name).stream().filter(id -> allHave(id, members)).findFirst();
     }
 
-    /** The versions that any node has and that may still run, the newest first. */
+    /**
+     * The versions that any node has, newest first, without those older than the last one called.
+     */
     private TreeSet<ProgramId> versions(String name) {
         TreeSet<ProgramId> versions = new TreeSet<>(Comparator.comparingInt(id -> -id.version()));
         peers.allFeatures().stream()
@@ -122,9 +127,9 @@ public final class MemberPrograms {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** Why a member with this list cannot run a program, with advice. */
-    String problem(NodeId member, Optional<Features> list, ProgramId program) {
-        if (list.isEmpty()) {
+    /** Why a member with these reported features cannot run a program, with advice. */
+    String problem(NodeId member, Optional<Features> features, ProgramId program) {
+        if (features.isEmpty()) {
             return "node "
                     + member
                     + " has not reported that it has "
@@ -136,7 +141,7 @@ public final class MemberPrograms {
                 + " lacks "
                 + program
                 + ": "
-                + (list.get().equals(Features.NONE)
+                + (features.get().equals(Features.NONE)
                         ? "upgrade it, since its build runs no programs"
                         : advice(program));
     }
@@ -145,7 +150,7 @@ public final class MemberPrograms {
     String advice(ProgramId program) {
         String jar =
                 peers.allFeatures().stream()
-                        .map(list -> list.jars().getOrDefault(program, ""))
+                        .map(each -> each.jars().getOrDefault(program, ""))
                         .filter(file -> !file.isEmpty())
                         .findFirst()
                         .orElse("the program's jar");

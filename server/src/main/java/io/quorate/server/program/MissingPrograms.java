@@ -34,7 +34,7 @@ public final class MissingPrograms implements NodeService, StatusPart {
     private final PeerDirectory peers;
     private final Scheduler scheduler;
 
-    /** Scheduler only. */
+    /** The problem that was logged last. Only the scheduler's thread uses it. */
     private Optional<String> logged = Optional.empty();
 
     MissingPrograms(
@@ -56,7 +56,7 @@ public final class MissingPrograms implements NodeService, StatusPart {
     }
 
     /**
-     * What this node waits for, as the end of a sentence about it; empty unless it has stopped at a
+     * What this node waits for, as a phrase that follows "node 1"; empty unless it has stopped at a
      * decided call of a program that it lacks.
      */
     public Optional<String> waiting() {

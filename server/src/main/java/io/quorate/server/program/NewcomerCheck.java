@@ -45,8 +45,8 @@ public final class NewcomerCheck {
     }
 
     /**
-     * Checks a node. It must be running only if programs are in use: an older build that starts
-     * later stops by itself at the state's upgrade, or at its first digest.
+     * Checks a joining node. It has to be running only if programs are in use. Otherwise an older
+     * build that starts later stops by itself, at the state's upgrade or at its first digest.
      *
      * @return completes exceptionally with {@link ProgramMissingException} if the node lacks a
      *     feature in use, or must answer and does not

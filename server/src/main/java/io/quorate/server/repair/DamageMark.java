@@ -11,8 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Names a damaged file until its repair is reported. The next start may find no damage, as when the
- * last snapshot has released the segment.
+ * A marker file that names a damaged file until its repair has been reported. Without it the damage
+ * could go unreported: the next start finds none if, say, a snapshot has released the damaged
+ * segment.
  */
 final class DamageMark {
 
@@ -24,7 +25,10 @@ final class DamageMark {
         this.mark = dataDirectory.resolve("damage-found");
     }
 
-    /** Notes an error, if it is damage. No repair depends on this. */
+    /**
+     * Writes the marker if the error is damage. A failure is only logged, since no repair depends
+     * on the marker.
+     */
     void set(ConsensusError error) {
         if (error instanceof ConsensusError.Corrupt damage) {
             try {

@@ -25,18 +25,27 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The repairs of one node: of the damage that keeps it from starting, and while it runs. */
+/**
+ * Repairs the damaged files that keep a node from starting. {@link ScrubService} takes over once
+ * the node runs.
+ */
 public final class NodeRepair {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeRepair.class);
 
-    /** The store, the log and the snapshot may each take one, and again after further damage. */
+    /**
+     * The most attempts to start. The store, the log and the snapshot may each need a repair, and
+     * more damage may appear meanwhile.
+     */
     private static final int ATTEMPTS_MAX = 8;
 
     /** Opens the parts of the node that a repair needs. */
     public interface Parts extends RepairableGroup.Connector {
 
-        /** The storage's context; its engine counts only for a new storage. */
+        /**
+         * The context for opening the storage. The engine named in it matters only if the storage
+         * is new.
+         */
         StorageContext storageContext();
 
         /** Opens the store, and checks its files if the node repairs them. */
@@ -151,11 +160,11 @@ public final class NodeRepair {
         try (KvStore store = parts.openStore()) {
             applied = store.appliedPosition();
         } catch (ConsensusException e) {
-            if (!(e.error() instanceof ConsensusError.Corrupt further)
-                    || !parts.isInStore(further)) {
+            if (!(e.error() instanceof ConsensusError.Corrupt storeDamage)
+                    || !parts.isInStore(storeDamage)) {
                 throw e;
             }
-            repair(further);
+            repair(storeDamage);
             return;
         }
         boolean isRebuilt = new Rebuild(config.dataDirectory()).position().isPresent();
@@ -172,12 +181,12 @@ public final class NodeRepair {
                                                     + " was damaged or missing, and the repair took "
                                                     + took));
         } catch (ConsensusException e) {
-            if (e.error() instanceof ConsensusError.Corrupt why && !why.equals(damage)) {
+            if (e.error() instanceof ConsensusError.Corrupt cause && !cause.equals(damage)) {
                 throw new ConsensusException(
                         new ConsensusError.Corrupt(
                                 damage.file(),
                                 damage.offset(),
-                                damage.detail() + "; it cannot be repaired: " + why.detail()),
+                                damage.detail() + "; it cannot be repaired: " + cause.detail()),
                         e);
             }
             throw e;
@@ -205,7 +214,7 @@ public final class NodeRepair {
                         ReservedGroups.SERVER_STATE);
     }
 
-    /** Answers at the node's HTTP address during a repair. */
+    /** The responder for health probes at the node's HTTP address during a repair. */
     public RepairProbes probes() {
         return probes;
     }

@@ -10,7 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the repairs of a node since its start: in the log, as events, and in its status.
+ * Reports the repairs of a node since its start: in the log, as events, and in its status.
  * Thread-safe.
  */
 final class RepairReport {

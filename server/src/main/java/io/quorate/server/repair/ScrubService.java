@@ -74,7 +74,8 @@ final class ScrubService implements NodeService, StatusPart, Upkeep.Owner {
     }
 
     /**
-     * A leader does not transfer leadership first: its damaged log would still count in quorums.
+     * Cuts the node off from clients and peers at once. A leader does not transfer leadership
+     * first, since its damaged log would count in quorums meanwhile.
      */
     @Override
     public void withdraw(ConsensusError damage) {

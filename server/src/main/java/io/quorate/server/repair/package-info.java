@@ -1,4 +1,4 @@
-/** Repairs the damaged files of a node, and tells the operator. */
+/** Repairs the damaged files of a node, and reports the repairs to the operator. */
 @NullMarked
 package io.quorate.server.repair;
 

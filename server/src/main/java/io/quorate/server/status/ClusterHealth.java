@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
-/** The health of a cluster as its leader sees it; no other node hears from all members. */
+/** The health of a cluster as its leader sees it; no other node is in contact with all members. */
 final class ClusterHealth {
 
     /** The shortest silence after which a member counts as down. */
@@ -25,7 +25,7 @@ final class ClusterHealth {
     /** The number of missed heartbeats after which a member counts as down. */
     private static final int HEARTBEATS_MISSED = 3;
 
-    /** The name of the setting, in the engines that have it. */
+    /** The setting for the heartbeat interval, in the engines that have it. */
     private static final String HEARTBEAT = "heartbeat_interval";
 
     private ClusterHealth() {}

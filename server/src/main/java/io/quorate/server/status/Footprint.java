@@ -29,7 +29,8 @@ public final class Footprint implements StatusPart {
     private static final long COUNTED_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /**
-     * A small store is counted sooner after a change: there each key shows, and counts are cheap.
+     * The time between two counts while a small store changes. There every key shows in the total,
+     * and counting is cheap.
      */
     private static final long SMALL_COUNTED_NANOS = TimeUnit.MILLISECONDS.toNanos(900);
 
@@ -66,7 +67,10 @@ public final class Footprint implements StatusPart {
         count(status.getApplied());
     }
 
-    /** Counts the keys for the next status: the store may answer slowly, but a status must not. */
+    /**
+     * Starts to count the keys in the background, if a count is due. The store may be slow, and a
+     * status must not wait for it.
+     */
     public void count(long applied) {
         boolean isUrgent = applied != countedApplied && keys.orElse(0) < SMALL_KEYS;
         long pause = isUrgent ? SMALL_COUNTED_NANOS : COUNTED_NANOS;
@@ -75,14 +79,14 @@ public final class Footprint implements StatusPart {
             countedNanos = now;
             countedApplied = applied;
             try {
-                readers.execute(this::ask);
+                readers.execute(this::countKeys);
             } catch (RejectedExecutionException stopping) {
                 counting.set(false);
             }
         }
     }
 
-    private void ask() {
+    private void countKeys() {
         try {
             keys = OptionalLong.of(database.statistics().size().keys());
         } catch (RuntimeException failed) {
@@ -102,7 +106,7 @@ public final class Footprint implements StatusPart {
                 return OptionalLong.of(Long.parseLong(kibibytes.strip()) << 10);
             }
         } catch (IOException | RuntimeException e) {
-            // Another system, or another form of the file.
+            // Not Linux, or the file has another format.
         }
         return OptionalLong.empty();
     }

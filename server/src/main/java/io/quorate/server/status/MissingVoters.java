@@ -21,8 +21,8 @@ final class MissingVoters {
     private MissingVoters() {}
 
     /**
-     * The numbers of running and needed voters, as a sentence, if no leader is known and too few
-     * are up.
+     * A sentence with the number of running and of needed voters; empty if a leader is known,
+     * enough voters are up, or the quorum is not a majority.
      */
     static Optional<String> of(String quorum, EngineStatus status, List<PeerLink> links) {
         boolean isMajority = quorum.isEmpty() || quorum.equals(QuorumRule.MAJORITY);

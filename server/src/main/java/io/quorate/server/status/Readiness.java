@@ -18,8 +18,8 @@ public final class Readiness {
     private Readiness() {}
 
     /**
-     * The reason why a node is not ready, as the end of a sentence about it; empty if it is ready.
-     * Completes when the node has caught up.
+     * The reason why a node is not ready, as a phrase that follows "the node"; empty if it is
+     * ready. Completes when the node has caught up.
      */
     public static CompletionStage<Optional<String>> problem(ConsensusEngine engine) {
         EngineStatus status = engine.status();

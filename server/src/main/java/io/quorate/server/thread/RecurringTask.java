@@ -44,7 +44,7 @@ public final class RecurringTask {
         this.step = step;
     }
 
-    /** The result of a step that has nothing to wait for. */
+    /** The result of a step that has finished synchronously, and runs again after this delay. */
     public static CompletionStage<Long> againAfter(long delayMillis) {
         return CompletableFuture.completedFuture(delayMillis);
     }

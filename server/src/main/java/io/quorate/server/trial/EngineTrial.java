@@ -19,38 +19,39 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Starts the engine of a stopped node on its storage, as the node would, and stops it at once. The
- * engine reaches no other node, and its files do not change.
+ * A dry run of a stopped node's engine: starts it on its storage, as the node would, and stops it
+ * at once. The engine reaches no other node, and its files do not change.
  */
 public final class EngineTrial {
 
     private EngineTrial() {}
 
     /**
-     * Returns if the engine can start.
+     * Returns normally if the engine can start.
      *
      * @param members the members that the group began with
-     * @param settings the settings given to the engine of a name
+     * @param settings returns the configured settings of an engine, by its name
      * @param state the state from which it would continue
-     * @throws RuntimeException as the engine or its storage throws it at a start
+     * @throws RuntimeException the exception that a real start of the engine or its storage would
+     *     throw
      */
     public static void run(
             StorageProvider storages,
-            StorageContext place,
+            StorageContext context,
             List<Member> members,
             Function<String, Map<String, String>> settings,
             StateMachine state) {
         Engines engines = Engines.onClassPath(settings);
         try (StoredGroup stored =
                         StoredGroup.open(
-                                storages::openForTrial, place, ReservedGroups.SERVER_STATE);
+                                storages::openForTrial, context, ReservedGroups.SERVER_STATE);
                 ConsensusEngine engine =
                         SwitchableEngine.create(
                                 new EngineContext(
-                                        place.cluster(),
+                                        context.cluster(),
                                         ReservedGroups.SERVER_STATE,
                                         0,
-                                        place.node(),
+                                        context.node(),
                                         Membership.initial(members),
                                         new NoTransport(),
                                         stored.storage(),

@@ -12,8 +12,8 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * A state machine with a position but without contents. It reads restored states, and does not keep
- * them.
+ * The state machine of a dry run: it has a position, but no contents. Restoring a snapshot checks
+ * its format, and discards the data.
  */
 public final class TrialState implements StateMachine {
 
@@ -56,6 +56,6 @@ public final class TrialState implements StateMachine {
 
     @Override
     public void close() {
-        // Nothing is held.
+        // There is nothing to release.
     }
 }

@@ -1,4 +1,4 @@
-// The verdict on the cluster, what helps, and a card for each node.
+// The verdict on the cluster, the advice, and a card for each node.
 
 import { byId, element, show, showAttribute } from "./dom.js";
 import { ago, bytes, capital, count, duration, newest, number, term, time, withTimes } from "./words.js";
@@ -21,7 +21,7 @@ export function showVerdict(cluster) {
   showCommands("commands-list", cluster.commands, cluster);
 }
 
-/** The node of this page is gone; the cluster may be well. */
+/** Shown when the node that serves this page does not respond; the cluster may still be healthy. */
 export function showSilence(cluster, since, why, seenAt) {
   const others = cluster ? cluster.nodes.filter(node => node.node !== cluster.asked && !node.error && pageOf(node, cluster) !== null) : [];
   const self = cluster ? `Node ${cluster.asked}` : "This node";
@@ -113,7 +113,7 @@ function card(member, node, cluster) {
 }
 
 function role(member, node, leads) {
-  // Without a quorum, the last leader still takes itself for one for a moment.
+  // Without a quorum, the last leader briefly still believes that it leads.
   const own = node.leading ? "" : member.role;
   return leads ? "leader" : !member.votes ? "learner" : own;
 }
@@ -130,9 +130,9 @@ const behind = member => member.lag === 0 ? "nothing" : count(member.lag, "posit
 function present(member, node, leader) {
   const free = node.diskSize > 0 ? `, ${bytes(node.diskFree)} free` : "";
   const inCluster = [
-    // Without a leader, nobody knows how far the cluster has come.
+    // Without a leader, the commit position of the cluster is unknown.
     leader === member.node || leader === 0 ? ["term", term(node.epoch, node)] : ["behind", behind(member)],
-    // It has just answered; only for one that is cut off does the contact with the others matter.
+    // This node has just responded, so its last contact with peers matters only if it is cut off.
     ["last contact", ago(member.condition === "cut off" ? member.sinceContactMillis : 0)],
     ["engine", node.engine + (STEPS[node.engineChange] || "")]];
   return [

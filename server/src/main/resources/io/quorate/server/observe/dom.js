@@ -1,4 +1,4 @@
-// Makes elements, and changes the page only where it differs, so that focus and selection stay.
+// Creates elements, and updates the page only where it differs, so that focus and selection stay.
 
 export const byId = id => document.getElementById(id);
 

@@ -1,20 +1,20 @@
-// What happened in the cluster, newest first. What several nodes tell, or one tells again, is one line.
+// The events of the cluster, newest first. An event that several nodes report, or one repeats, is one line.
 
 import { byId, element, show } from "./dom.js";
 import { capital, newest, nodes, term, time } from "./words.js";
 
 const EVENTS_MAX = 200;
 
-/** Steps of the protocol that only matter to those who look into it. */
+/** Internal steps of the protocol, which are hidden by default. */
 const INNER = new Set(["role_changed", "epoch_changed", "voted", "protocol", "snapshot_taken"]);
 
-/** A page may stay open for months. */
+/** Limits the events kept, since a page may stay open for months. */
 const KEPT_MAX = 2000;
 
 let events = new Map();
 let serving = null;
 
-/** Adds what is new, and shows it. */
+/** Adds new events, and redraws the list. */
 export function addEvents(news, cluster) {
   const isFirst = serving === null;
   serving = newest(cluster);
@@ -29,9 +29,9 @@ export function addEvents(news, cluster) {
 
 export function showEvents() {
   const inner = byId("inner").checked;
-  const told = [...events.values()].filter(event => inner || !INNER.has(event.event));
-  told.sort((one, other) => other.atMillis - one.atMillis);
-  const lines = folded(told).slice(0, EVENTS_MAX);
+  const visible = [...events.values()].filter(event => inner || !INNER.has(event.event));
+  visible.sort((one, other) => other.atMillis - one.atMillis);
+  const lines = folded(visible).slice(0, EVENTS_MAX);
   show(byId("events"), lines.length === 0 ? element("li", {}, "None since these nodes started.") : lines.map(line));
 }
 
@@ -43,12 +43,12 @@ function text(event) {
   return event.event === "started" ? `started, ${event.detail}` : event.detail;
 }
 
-/** Whether the text says for all nodes what happened. */
+/** Whether the event has the same text for all nodes. */
 const isShared = event => event.event === "leader_changed" && event.leader !== 0 || event.event === "membership_changed";
 
-function folded(told) {
+function folded(visible) {
   const lines = [];
-  for (const event of told) {
+  for (const event of visible) {
     const last = lines[lines.length - 1];
     const key = text(event);
     if (last && last.key === key) {

@@ -1,8 +1,8 @@
-// The last minutes of all nodes, put together second by second.
+// The last minutes of all nodes, merged second by second.
 
 const MILLIS_MAX = 600000;
 
-/** A node tells a sample each second, at its own moment; an older one is no answer for a second. */
+/** Nodes take their samples at different moments of a second; a sample older than this is not used for it. */
 const SAMPLE_MILLIS = 1700;
 
 export class History {
@@ -56,7 +56,7 @@ function together(at, samples) {
   const informed = samples.find(sample => sample.epoch === newest && sample.leader !== 0);
   const leader = informed ? informed.leader : 0;
   const leading = samples.find(sample => sample.node === leader);
-  // Without those of the leader, the others' calls would pass for all.
+  // Without the leader's sample, the followers' calls would look like the cluster's total.
   const isKnown = samples.length > 0 && (leader === 0 || leading !== undefined);
   return {
     at,
@@ -70,7 +70,7 @@ function together(at, samples) {
   };
 }
 
-/** The median is that of the node with most calls; 99 % are within the slowest node's time. */
+/** Percentiles cannot be added: takes the median of the busiest node, and the highest 99th percentile. */
 function times(call, samples) {
   const rate = call + "sPerSecond";
   const busy = samples.filter(sample => sample[rate] > 0).sort((one, other) => other[rate] - one[rate]);

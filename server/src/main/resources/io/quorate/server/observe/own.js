@@ -1,4 +1,4 @@
-// What only the node of this page tells: its own words, its figures, its links.
+// The details of the node that serves this page: its explanation, figures and links.
 
 import { byId, element, show } from "./dom.js";
 import { bytes, capital, count, duration, number } from "./words.js";

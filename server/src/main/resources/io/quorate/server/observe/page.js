@@ -1,4 +1,4 @@
-// Shows the cluster as this node sees it, and asks the node again each second.
+// Shows the cluster as this node sees it, and polls the node once a second.
 
 import { addEvents, showEvents } from "./events.js";
 import { byId } from "./dom.js";
@@ -59,7 +59,7 @@ function showPlots() {
 async function look() {
   const [cluster, past] = await Promise.all([ask("cluster"), ask(`cluster/past?after=${after}`)]);
   last = cluster;
-  // A node that starts again counts from one.
+  // A restarted node numbers its entries from 1 again.
   after = past.last < after ? 0 : past.last;
   past.nodes.forEach(columns => history.add(columns));
   addEvents(past.events, cluster);

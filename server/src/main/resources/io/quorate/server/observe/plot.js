@@ -54,7 +54,7 @@ export class Plot {
     this.point(this.#pointed);
   }
 
-  /** Shows the values at a time; those of the end without one. */
+  /** Shows the values at a time, or the newest ones if no time is given. */
   point(at) {
     this.#pointed = at;
     this.#svg.replaceChildren();
@@ -75,7 +75,7 @@ export class Plot {
       const x = scale.x(times[index]);
       this.#svg.append(drawn("line", { x1: x, x2: x, y1: TOP, y2: scale.height - BOTTOM, class: "pointer" }));
     }
-    this.#tell(index);
+    this.#showValues(index);
   }
 
   #scale() {
@@ -121,7 +121,7 @@ export class Plot {
       }
       last = leader || last;
     });
-    // The latest is named; earlier ones as far as there is room.
+    // The latest leader gets a label; earlier ones do if there is space.
     let right = Infinity;
     for (const { at, leader } of marks.reverse()) {
       if (at <= right) {
@@ -132,7 +132,7 @@ export class Plot {
     }
   }
 
-  #tell(index) {
+  #showValues(index) {
     const { times, lines } = this.#data;
     const values = lines.map(line => [line.name, line.values[index] === null ? "–" : short(line.values[index])]);
     const when = this.#pointed === null ? "now" : time(times[index], true);
@@ -181,7 +181,7 @@ function path(values, times, { x, y }) {
   }).join("");
 }
 
-/** Values without neighbours, as lines of no length, which their round ends make visible. */
+/** Draws isolated values as zero-length lines, whose round caps show as dots. */
 function dots(values, times, { x, y }) {
   const isNone = index => values[index] === null || values[index] === undefined;
   return values.map((value, index) => isNone(index) || !isNone(index - 1) || !isNone(index + 1)

@@ -1,4 +1,4 @@
-// Numbers and times as people read them. What is not known is "unknown".
+// Numbers and times as people read them. A missing value is shown as "unknown".
 
 const UNKNOWN = "unknown";
 const known = value => value !== null && value !== undefined;
@@ -15,7 +15,7 @@ export function short(value) {
   return part.toFixed(part >= 100 || Number.isInteger(part) ? 0 : part >= 10 ? 1 : 2) + unit;
 }
 
-/** As `quorate status` tells them: 134 MB, 1.2 GB. */
+/** Formats sizes as `quorate status` does: 134 MB, 1.2 GB. */
 export function bytes(value) {
   if (!known(value)) {
     return UNKNOWN;
@@ -56,7 +56,7 @@ export function time(millis, seconds = false) {
     : at.toLocaleString([], { day: "numeric", month: "short", ...clock });
 }
 
-/** A text in which the server has put times as {milliseconds since 1970}. */
+/** Replaces each {milliseconds since 1970} in a text of the server with the local time. */
 export const withTimes = text => text.replace(/\{(\d+)\}/g, (all, millis) => time(Number(millis)));
 
 /** The status of a node that runs the cluster's newest engine. */

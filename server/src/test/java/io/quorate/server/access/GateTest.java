@@ -62,7 +62,7 @@ class GateTest {
 
     /** Records the events of a stream. */
     private static final class Notes implements KvSink<WatchReply> {
-        private final List<String> told = new ArrayList<>();
+        private final List<String> received = new ArrayList<>();
 
         @Override
         public boolean hasRoom() {
@@ -71,17 +71,17 @@ class GateTest {
 
         @Override
         public void send(WatchReply reply) {
-            told.add("reply");
+            received.add("reply");
         }
 
         @Override
         public void end() {
-            told.add("end");
+            received.add("end");
         }
 
         @Override
         public void fail(KvFailure failure) {
-            told.add(failure.detail().getCode());
+            received.add(failure.detail().getCode());
         }
     }
 
@@ -178,7 +178,7 @@ class GateTest {
         behind().send(WatchReply.getDefaultInstance());
         behind().send(WatchReply.getDefaultInstance());
         behind().end();
-        assertThat(expired.told).containsExactly("reply", "UNAUTHENTICATED");
+        assertThat(expired.received).containsExactly("reply", "UNAUTHENTICATED");
         assertThat(behind().hasRoom()).isFalse();
 
         now[0] = NOW;
@@ -186,7 +186,7 @@ class GateTest {
         behind().send(WatchReply.getDefaultInstance());
         users[0] = UsersText.read("");
         behind().send(WatchReply.getDefaultInstance());
-        assertThat(removed.told).containsExactly("reply", "UNAUTHENTICATED");
+        assertThat(removed.received).containsExactly("reply", "UNAUTHENTICATED");
         assertThat(behind.cancelled).containsExactly("Watch", "Watch");
     }
 

@@ -49,7 +49,7 @@ class UsersFileTest {
         UsersFile users = UsersFile.open(file());
         assertThat(knows(users, alice)).isTrue();
         write(bob);
-        users.look();
+        users.reload();
         assertThat(knows(users, alice)).isFalse();
         assertThat(knows(users, bob)).isTrue();
     }
@@ -70,18 +70,18 @@ class UsersFileTest {
         write(alice);
         UsersFile users = UsersFile.open(file());
         Files.writeString(file(), "alice chief\n");
-        users.look();
+        users.reload();
         assertThat(knows(users, alice)).isTrue();
         for (String cutShort : List.of("", "\n")) {
             Files.writeString(file(), cutShort);
-            users.look();
+            users.reload();
             assertThat(knows(users, alice)).isTrue();
         }
         Files.delete(file());
-        users.look();
+        users.reload();
         assertThat(knows(users, alice)).isTrue();
         write(bob);
-        users.look();
+        users.reload();
         assertThat(knows(users, alice)).isFalse();
     }
 

@@ -58,7 +58,7 @@ class UsersTextTest {
     }
 
     @Test
-    void tokensEndWhenTheirLineSays() {
+    void tokensEndAtTheTimeInTheirLine() {
         KvToken token = TokenText.make("a");
         String line = UsersText.line(token, KvRole.READ, Optional.empty());
         assertThat(found(line + " until 2027-01-31", showing(token))).isPresent();
@@ -158,7 +158,7 @@ class UsersTextTest {
                 .contains("line 3 ");
         String hash = UsersText.line(TokenText.make("a"), KvRole.READ, Optional.empty());
         assertThatThrownBy(() -> UsersText.read(hash + " until tomorrow"))
-                .hasMessageContaining("has an end that is not a date");
+                .hasMessageContaining("has an expiry that is not a date");
     }
 
     @Test

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.StateSnapshot;
-import io.quorate.server.disk.SpareRoom;
+import io.quorate.server.disk.SpareSpace;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
@@ -13,8 +13,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class BackupSourceTest {
 
-    private static final int PIECE = 1 << 16;
-    private static final int SIZE = 48 * PIECE;
+    private static final int CHUNK = 1 << 16;
+    private static final int SIZE = 48 * CHUNK;
 
     @TempDir Path folder;
 
@@ -30,8 +30,8 @@ class BackupSourceTest {
 
         @Override
         public void writeTo(OutputStream out) throws IOException {
-            for (; written < SIZE; written += PIECE) {
-                out.write(new byte[PIECE]);
+            for (; written < SIZE; written += CHUNK) {
+                out.write(new byte[CHUNK]);
             }
         }
 
@@ -41,17 +41,17 @@ class BackupSourceTest {
 
     @Test
     void aStateThatJustFitsIsCopied() throws IOException {
-        SpareRoom room = new SpareRoom(folder, () -> SIZE - state.written);
-        try (BackupSource source = BackupSource.copy(state, room)) {
+        SpareSpace space = new SpareSpace(folder, () -> SIZE - state.written);
+        try (BackupSource source = BackupSource.copy(state, space)) {
             assertThat(source.size()).isEqualTo(SIZE);
         }
     }
 
     @Test
-    void aCopyEndsWhenOthersHaveTakenTheRoom() {
-        SpareRoom room = new SpareRoom(folder, () -> state.written == 0 ? SIZE : 0);
-        assertThatThrownBy(() -> BackupSource.copy(state, room))
-                .hasMessageStartingWith(folder + " has no room to spare");
+    void aCopyEndsWhenOthersHaveTakenTheSpace() {
+        SpareSpace space = new SpareSpace(folder, () -> state.written == 0 ? SIZE : 0);
+        assertThatThrownBy(() -> BackupSource.copy(state, space))
+                .hasMessageStartingWith(folder + " has no space to spare");
         assertThat(state.written).isLessThan(SIZE / 2);
         assertThat(folder).isEmptyDirectory();
     }

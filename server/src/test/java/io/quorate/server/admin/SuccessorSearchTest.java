@@ -85,7 +85,7 @@ class SuccessorSearchTest {
         assertThat(outcome(engine, LONG)).isTrue();
     }
 
-    private static boolean outcome(NewLeader engine, Duration patience) {
-        return new SuccessorSearch(engine, patience).run().toCompletableFuture().join();
+    private static boolean outcome(NewLeader engine, Duration timeout) {
+        return new SuccessorSearch(engine, timeout).run().toCompletableFuture().join();
     }
 }

@@ -140,13 +140,13 @@ public final class Tab implements AutoCloseable {
     }
 
     private void take(String message) {
-        Map<String, @Nullable Object> told = JsonText.object(message);
-        if (told.get("id") instanceof Double id) {
+        Map<String, @Nullable Object> parsed = JsonText.object(message);
+        if (parsed.get("id") instanceof Double id) {
             CompletableFuture<Map<String, @Nullable Object>> answer = answers.remove(id.intValue());
             if (answer != null) {
-                answer.complete(told);
+                answer.complete(parsed);
             }
-        } else if (PROBLEMS.contains(String.valueOf(told.get("method")))) {
+        } else if (PROBLEMS.contains(String.valueOf(parsed.get("method")))) {
             problems.add(message);
         }
     }

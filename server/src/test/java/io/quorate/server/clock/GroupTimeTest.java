@@ -56,10 +56,10 @@ class GroupTimeTest {
         for (long by : wrong) {
             nodes.add(new TestNode(nodes.size() + 1, by));
         }
-        tell();
+        reportClocks();
     }
 
-    private void tell() {
+    private void reportClocks() {
         for (TestNode from : nodes) {
             for (TestNode to : nodes) {
                 if (from != to) {
@@ -86,7 +86,7 @@ class GroupTimeTest {
             nodes.get(0).wrongMillis = leap;
             pass(1_000);
             assertThat(nodes.get(0).lead()).isEqualTo(real());
-            tell();
+            reportClocks();
             pass(1_000);
             assertThat(nodes.get(0).lead()).isEqualTo(real());
             assertThat(nodes.get(1).lead()).isEqualTo(real());
@@ -101,7 +101,7 @@ class GroupTimeTest {
         assertThat(nodes.get(0).lead()).isEqualTo(real());
         nodes.get(0).wrongMillis = -HOUR;
         nodes.get(0).restart();
-        tell();
+        reportClocks();
         pass(10);
         assertThat(nodes.get(0).lead()).isEqualTo(real());
     }
@@ -139,7 +139,7 @@ class GroupTimeTest {
         nodes.get(0).lead();
         pass(24 * HOUR);
         nodes.forEach(TestNode::restart);
-        tell();
+        reportClocks();
         assertThat(nodes.get(2).lead()).isEqualTo(real());
     }
 

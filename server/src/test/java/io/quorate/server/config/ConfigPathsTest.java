@@ -67,7 +67,7 @@ class ConfigPathsTest {
     }
 
     @Test
-    void whatIsOnlyInTheWorkingDirectoryIsFoundThereAndTold() throws IOException {
+    void whatIsOnlyInTheWorkingDirectoryIsFoundThereAndReported() throws IOException {
         ConfigPaths paths = paths(folder.resolve("quorate.toml"), "");
         begin(workingDirectory.resolve("data"));
         Files.createDirectories(workingDirectory.resolve("tls"));

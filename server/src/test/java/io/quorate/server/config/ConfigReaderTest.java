@@ -44,7 +44,7 @@ class ConfigReaderTest {
     }
 
     @Test
-    void fileThatIsFarTooLargeForAConfigIsToldAtOnce() throws IOException {
+    void fileThatIsFarTooLargeForAConfigIsReportedAtOnce() throws IOException {
         Files.write(file, new byte[3 << 20]);
 
         assertThat(new ConfigReader().read(file, Map.of(), List.of()).mistakes())
@@ -160,7 +160,7 @@ class ConfigReaderTest {
     }
 
     @Test
-    void brokenSyntaxIsToldWithItsLineBesideOtherMistakes() throws IOException {
+    void brokenSyntaxIsReportedWithItsLineBesideOtherMistakes() throws IOException {
         Config config = read(MEMBERS + "[kv]\nstore = \n[consensus]\nengine = \"nosuch\"\n");
         assertThat(messages(config)).hasSize(2);
         assertThat(messages(config).get(0)).startsWith(file + ":14:9: the file ");
@@ -188,7 +188,7 @@ class ConfigReaderTest {
     }
 
     @Test
-    void remarksMayHaveLettersOfAnyEncoding() throws IOException {
+    void commentsMayHaveLettersOfAnyEncoding() throws IOException {
         String toml = "# Gr\u00f6\u00dfe\n" + MEMBERS + "[kv] # f\u00fcr Werte\n";
         Files.write(file, toml.getBytes(StandardCharsets.ISO_8859_1));
         assertThat(messages(new ConfigReader().read(file, Map.of(), List.of()))).isEmpty();
@@ -322,7 +322,7 @@ class ConfigReaderTest {
     }
 
     @Test
-    void namesOfOtherSystemsAreUnderstoodToldAndOverriddenAsUsual() throws IOException {
+    void namesOfOtherSystemsAreUnderstoodReportedAndOverriddenAsUsual() throws IOException {
         Files.writeString(
                 file,
                 "[consensus]\ntransport_type = \"memory\"\n[database]\nbase_path = \"file\"\n"
@@ -431,7 +431,7 @@ class ConfigReaderTest {
     }
 
     @Test
-    void numberOfVotersIsLookedAt() throws IOException {
+    void numberOfVotersIsChecked() throws IOException {
         String two = MEMBERS.substring(0, MEMBERS.lastIndexOf("[["));
         String four = MEMBERS + "[[cluster.members]]\nid = 4\naddress = \"d:1\"\n";
         assertThat(messages(read(two)))
@@ -554,7 +554,8 @@ class ConfigReaderTest {
     }
 
     @Test
-    void aFileIsReadOnceAlsoIfFurtherSettingsDependOnIt(@TempDir Path folder) throws IOException {
+    void aFileIsReadOnceAlsoIfAdditionalSettingsDependOnIt(@TempDir Path folder)
+            throws IOException {
         Path pipe = Files.writeString(folder.resolve("pipe"), MEMBERS);
         Config config =
                 new ConfigReader()

@@ -155,7 +155,7 @@ class OtherFormsTest {
     }
 
     @Test
-    void aFileForOneNodeSaysWhichAndIsChecked() throws IOException {
+    void aFileForOneNodeNamesItAndIsChecked() throws IOException {
         NodeConfig node = node(OF_ONE_NODE, 2);
         assertThat(node.clientAddress()).isEqualTo("0.0.0.0:21500");
         assertThat(node.settingsOf(Part.ENGINE)).containsEntry("heartbeat_interval", "50ms");
@@ -222,7 +222,7 @@ class OtherFormsTest {
     }
 
     @Test
-    void foldersThatStayEmptyAreTold() throws IOException {
+    void foldersThatStayEmptyAreReported() throws IOException {
         String memory = PRODUCTION.replace("\"wal\"", "\"memory\"");
         assertThat(read(memory, "grpc").warnings()).anyMatch(text -> text.contains("forgets"));
         assertThat(read(PRODUCTION, "grpc").warnings()).noneMatch(text -> text.contains("forgets"));

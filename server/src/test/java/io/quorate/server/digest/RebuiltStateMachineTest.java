@@ -63,7 +63,7 @@ class RebuiltStateMachineTest {
 
     private RebuiltStateMachine rebuilt() {
         RebuiltStateMachine machine = new RebuiltStateMachine(given);
-        machine.onceMet(met::incrementAndGet);
+        machine.onCaughtUp(met::incrementAndGet);
         return machine;
     }
 

@@ -27,37 +27,39 @@ class DiskFullPolicyTest {
     }
 
     @Test
-    void aMajorityWithRoomIsEnough() {
-        assertTaken(led(Disk.ROOM, Disk.ROOM, Disk.ROOM));
-        assertTaken(led(Disk.ROOM, Disk.FULL, Disk.ROOM));
-        assertTaken(led(Disk.ROOM));
+    void aMajorityWithSpaceIsEnough() {
+        assertTaken(led(Disk.HAS_SPACE, Disk.HAS_SPACE, Disk.HAS_SPACE));
+        assertTaken(led(Disk.HAS_SPACE, Disk.FULL, Disk.HAS_SPACE));
+        assertTaken(led(Disk.HAS_SPACE));
     }
 
     @Test
     void aNodeThatDoesNotAnswerIsNotFull() {
-        assertTaken(led(Disk.ROOM, Disk.UNKNOWN, Disk.UNKNOWN));
-        assertTaken(led(Disk.ROOM, Disk.UNKNOWN, Disk.FULL));
+        assertTaken(led(Disk.HAS_SPACE, Disk.UNKNOWN, Disk.UNKNOWN));
+        assertTaken(led(Disk.HAS_SPACE, Disk.UNKNOWN, Disk.FULL));
     }
 
     @Test
     void writesAreRefusedIfNoMajorityCanKeepThem() {
-        DiskFullPolicy writers = led(Disk.ROOM, Disk.FULL, Disk.FULL);
+        DiskFullPolicy writers = led(Disk.HAS_SPACE, Disk.FULL, Disk.FULL);
         assertThat(writers.successor()).isEmpty();
         assertThat(writers.refusal())
                 .get()
                 .isInstanceOfSatisfying(
                         ConsensusError.DiskFull.class,
-                        full -> assertThat(full.message()).contains("nodes 2, 3 have no room"));
+                        full ->
+                                assertThat(full.message())
+                                        .contains("nodes 2, 3 have no disk space"));
         assertThat(led(Disk.FULL, Disk.FULL, Disk.FULL).refusal()).isPresent();
         assertThat(led(Disk.FULL).refusal()).isPresent();
     }
 
     @Test
-    void aFullLeaderLetsTheNodeLeadThatHasRoomAndMostOfTheLog() {
-        DiskFullPolicy writers = led(Disk.FULL, Disk.ROOM, Disk.ROOM);
+    void aFullLeaderLetsTheNodeLeadThatHasSpaceAndMostOfTheLog() {
+        DiskFullPolicy writers = led(Disk.FULL, Disk.HAS_SPACE, Disk.HAS_SPACE);
         assertThat(writers.refusal()).isEmpty();
         assertThat(writers.successor()).contains(NodeId.of(3));
-        assertThat(led(Disk.FULL, Disk.ROOM, Disk.UNKNOWN).successor()).contains(NodeId.of(2));
+        assertThat(led(Disk.FULL, Disk.HAS_SPACE, Disk.UNKNOWN).successor()).contains(NodeId.of(2));
         assertThat(led(Disk.FULL, Disk.UNKNOWN, Disk.UNKNOWN).refusal()).isPresent();
     }
 }

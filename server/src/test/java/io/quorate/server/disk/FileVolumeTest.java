@@ -29,10 +29,10 @@ class FileVolumeTest {
     @Test
     void theFileIsAsLongAsWhatItKeeps() throws IOException {
         FileVolume volume = new FileVolume(folder);
-        volume.keep(2 * MIB);
-        volume.keep(MIB / 2);
-        assertThat(volume.keptBytes()).isEqualTo(5 * MIB / 2);
+        volume.reserve(2 * MIB);
+        volume.reserve(MIB / 2);
+        assertThat(volume.reservedBytes()).isEqualTo(5 * MIB / 2);
         volume.release();
-        assertThat(volume.keptBytes()).isZero();
+        assertThat(volume.reservedBytes()).isZero();
     }
 }

@@ -2,7 +2,7 @@ package io.quorate.server.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.server.disk.Reserve.Room;
+import io.quorate.server.disk.Reserve.Space;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
 import org.junit.jupiter.api.Test;
@@ -43,12 +43,12 @@ class ReserveTest {
         }
 
         @Override
-        public long keptBytes() {
+        public long reservedBytes() {
             return kept;
         }
 
         @Override
-        public void keep(long moreBytes) throws IOException {
+        public void reserve(long moreBytes) throws IOException {
             if (Thread.currentThread().isInterrupted()) {
                 throw new ClosedByInterruptException();
             }
@@ -65,7 +65,7 @@ class ReserveTest {
         }
     }
 
-    private static Room settle(Reserve reserve) throws IOException {
+    private static Space settle(Reserve reserve) throws IOException {
         for (int i = 0; i < 100; i++) {
             reserve.check();
         }
@@ -74,8 +74,8 @@ class ReserveTest {
 
     @Test
     void nodeThatStopsWhileItsReserveGrowsKeepsIt() throws IOException {
-        FakeVolume roomy = new FakeVolume(10_000 * MIB);
-        Reserve growing = new Reserve(roomy, SEGMENT);
+        FakeVolume large = new FakeVolume(10_000 * MIB);
+        Reserve growing = new Reserve(large, SEGMENT);
         growing.check();
         Thread.currentThread().interrupt();
         try {
@@ -83,7 +83,7 @@ class ReserveTest {
         } finally {
             Thread.interrupted();
         }
-        assertThat(roomy.kept).isPositive();
+        assertThat(large.kept).isPositive();
     }
 
     @Test
@@ -99,11 +99,11 @@ class ReserveTest {
     @Test
     void aReserveIsKeptFromTheBeginning() throws IOException {
         FakeVolume disk = new FakeVolume(100_000 * MIB);
-        Room room = settle(new Reserve(disk, SEGMENT));
+        Space space = settle(new Reserve(disk, SEGMENT));
         assertThat(disk.kept).isEqualTo(128 * MIB);
-        assertThat(room.full()).isFalse();
-        assertThat(room.low()).isFalse();
-        assertThat(room.freeBytes()).isEqualTo(100_000 * MIB);
+        assertThat(space.full()).isFalse();
+        assertThat(space.low()).isFalse();
+        assertThat(space.freeBytes()).isEqualTo(100_000 * MIB);
     }
 
     @Test
@@ -136,7 +136,7 @@ class ReserveTest {
 
     /** Writes that begin again must not end again with the first file that is merged. */
     @Test
-    void writesBeginAgainWithMoreRoomThanTheyEndedWith() throws IOException {
+    void writesBeginAgainWithMoreSpaceThanTheyEndedWith() throws IOException {
         FakeVolume disk = new FakeVolume(100_000 * MIB);
         Reserve reserve = new Reserve(disk, SEGMENT);
         disk.others = disk.size - 255 * MIB;
@@ -155,15 +155,15 @@ class ReserveTest {
     }
 
     @Test
-    void aNodeWithoutFilesNeedsNoRoom() throws IOException {
+    void aNodeWithoutFilesNeedsNoSpace() throws IOException {
         FakeVolume none = new FakeVolume(0);
-        assertThat(settle(new Reserve(none, SEGMENT))).isEqualTo(Room.UNLIMITED);
+        assertThat(settle(new Reserve(none, SEGMENT))).isEqualTo(Space.UNLIMITED);
         assertThat(none.kept).isZero();
     }
 
     /** The log waits as long as less than a segment is left: clients are to be refused before. */
     @Test
-    void aNodeWithRoomHasRoomForTheNextSegment() throws IOException {
+    void aNodeWithSpaceHasSpaceForTheNextSegment() throws IOException {
         for (long size : new long[] {300, 500, 100_000}) {
             for (long segment : new long[] {1, 64, 200, 1_000}) {
                 FakeVolume disk = new FakeVolume(size * MIB);

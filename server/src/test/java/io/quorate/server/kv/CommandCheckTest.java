@@ -58,16 +58,16 @@ class CommandCheckTest {
                         Collections.nCopies(12, new Mutation.Put("default", bytes(8), bytes(8))));
         int present = check.encoded(command(blind(mutations))).size();
         int overhead = 1 + 4 + "default".length() + 4 + 1 + 4;
-        int room = LIMITS.commandBytesMax() - present - overhead;
-        assertThat(room).isBetween(1, LIMITS.valueBytesMax() - 1);
-        mutations.add(new Mutation.Put("default", bytes(1), bytes(room + above)));
+        int bytesLeft = LIMITS.commandBytesMax() - present - overhead;
+        assertThat(bytesLeft).isBetween(1, LIMITS.valueBytesMax() - 1);
+        mutations.add(new Mutation.Put("default", bytes(1), bytes(bytesLeft + above)));
         assertChecked(blind(mutations), above, new KvError.TooLarge("transaction", 491, 490));
     }
 
     @ParameterizedTest
     @ValueSource(ints = {-1, 0, 1})
     void rangesOfATransactionHaveTheirLimit(int above) {
-        CommandCheck roomy = new CommandCheck(new KvLimits(8, 16, 1 << 20));
+        CommandCheck generous = new CommandCheck(new KvLimits(8, 16, 1 << 20));
         KeyRange range = KeyRange.point("cf", bytes(1));
         int half = KvLimits.CONFLICT_RANGES_MAX / 2;
         Transaction transaction =
@@ -77,9 +77,9 @@ class CommandCheckTest {
                         Collections.nCopies(half + above, range),
                         List.of());
         if (above <= 0) {
-            assertThat(roomy.encoded(command(transaction)).isEmpty()).isFalse();
+            assertThat(generous.encoded(command(transaction)).isEmpty()).isFalse();
         } else {
-            assertThatThrownBy(() -> roomy.encoded(command(transaction)))
+            assertThatThrownBy(() -> generous.encoded(command(transaction)))
                     .hasMessage("10001 conflict ranges exceed the limit of 10000");
         }
     }

@@ -15,7 +15,7 @@ class FailuresTest {
             new Member(NodeId.of(3), "db3:7001", "db3:50051", Member.Role.VOTER);
 
     @Test
-    void clientsAreToldTheAddressForClients() {
+    void clientsGetTheAddressForClients() {
         ConsensusError error = new ConsensusError.NotLeader(Optional.of(LEADER));
         ErrorDetail detail = new Failures(Member::clientAddress).of(error.asException()).detail();
         assertThat(detail.getLeaderClientAddress()).isEqualTo("db3:50051");

@@ -56,7 +56,7 @@ class HistoryReleaseTest {
     }
 
     @Test
-    void versionsThatNobodyMayReadAreDeletedWithoutFurtherWrites() {
+    void versionsThatNobodyMayReadAreDeletedWithoutMoreWrites() {
         leaveManyOutdated();
 
         new HistoryRelease(store, database, () -> true, scheduler).start();
@@ -76,7 +76,7 @@ class HistoryReleaseTest {
     }
 
     @Test
-    void aNewLeaderDeletesWhatWasLeftWithoutFurtherWrites() {
+    void aNewLeaderDeletesWhatWasLeftWithoutMoreWrites() {
         leaveManyOutdated();
         AtomicInteger asked = new AtomicInteger();
         new HistoryRelease(store, database, () -> asked.incrementAndGet() > 1, scheduler).start();

@@ -30,19 +30,19 @@ class RangeStreamTest {
     /** A client whose room the test sets. Everything runs in the caller's thread. */
     private static final class Room implements KvSink<RangeReply> {
         private final List<RangeReply> parts = new ArrayList<>();
-        private int room;
+        private int capacity;
         private boolean ended;
         private Runnable afterSend = () -> {};
 
         @Override
         public boolean hasRoom() {
-            return room > 0;
+            return capacity > 0;
         }
 
         @Override
         public void send(RangeReply reply) {
-            assertThat(room).isPositive();
-            room--;
+            assertThat(capacity).isPositive();
+            capacity--;
             parts.add(reply);
             afterSend.run();
         }
@@ -99,15 +99,15 @@ class RangeStreamTest {
     }
 
     @Test
-    void onePartIsReadForEachThatThereIsRoomFor() {
+    void onePartIsReadForEachThatThereIsCapacityFor() {
         RangeStream stream = stream();
         stream.wake();
         assertThat(sink.parts).isEmpty();
-        sink.room = 1;
+        sink.capacity = 1;
         stream.wake();
         stream.wake();
         assertThat(sink.parts).hasSize(1);
-        sink.room = 5;
+        sink.capacity = 5;
         stream.wake();
         assertThat(sink.parts).hasSize(3);
         assertThat(sink.ended).isTrue();
@@ -122,13 +122,13 @@ class RangeStreamTest {
     @Test
     void streamThatTakesLongerThanVersionsAreKeptGoesOn() {
         RangeStream stream = stream();
-        sink.room = 1;
+        sink.capacity = 1;
         stream.wake();
         for (int i = 0; i < 2_500; i++) {
             database.delete("default", Bytes.utf8("k" + i)).toCompletableFuture().join();
         }
         assertThat(store.held).hasValue(1);
-        sink.room = 5;
+        sink.capacity = 5;
         stream.wake();
 
         assertThat(sink.ended).isTrue();
@@ -143,7 +143,7 @@ class RangeStreamTest {
     @Test
     void streamGoesOnWhenWhatItHoldsHasEnded() {
         RangeStream stream = stream();
-        sink.room = 1;
+        sink.capacity = 1;
         stream.wake();
         store.beforeHeldRead =
                 () -> {
@@ -155,7 +155,7 @@ class RangeStreamTest {
     @Test
     void streamGoesOnWhenItHasHeldItsVersionForTooLong() {
         RangeStream stream = stream();
-        sink.room = 1;
+        sink.capacity = 1;
         stream.wake();
         checkAtSecond(stream, 600);
         assertThat(store.held).hasValue(0);
@@ -165,10 +165,10 @@ class RangeStreamTest {
     @Test
     void eachPartExtendsTheHoldByASecond() {
         RangeStream stream = stream();
-        sink.room = 1;
+        sink.capacity = 1;
         stream.wake();
         checkAtSecond(stream, 599);
-        sink.room = 1;
+        sink.capacity = 1;
         stream.wake();
         checkAtSecond(stream, 600);
         assertThat(store.held).hasValue(1);
@@ -182,7 +182,7 @@ class RangeStreamTest {
         RangeStream stream = stream(new HoldDeadline(clock::getAndIncrement));
         long deadline = TimeUnit.SECONDS.toNanos(601);
         clock.set(deadline - 20);
-        sink.room = 1;
+        sink.capacity = 1;
         stream.wake();
         TestNodes.await(() -> store.held.get() == 0);
         assertThat(clock).hasValue(deadline + 1);
@@ -194,7 +194,7 @@ class RangeStreamTest {
     }
 
     private void requireTheRest(RangeStream stream) {
-        sink.room = 5;
+        sink.capacity = 5;
         stream.wake();
         assertThat(sink.ended).isTrue();
         assertThat(sink.parts)
@@ -208,7 +208,7 @@ class RangeStreamTest {
     void nothingIsHeldForAClientThatTakesOnePart() {
         RangeStream stream = stream();
         sink.afterSend = stream::cancel;
-        sink.room = 1;
+        sink.capacity = 1;
         stream.wake();
         assertThat(sink.parts).hasSize(1);
         assertThat(store.held).hasValue(0);
@@ -217,7 +217,7 @@ class RangeStreamTest {
     @Test
     void versionIsLetGoWithItsClient() {
         RangeStream stream = stream();
-        sink.room = 1;
+        sink.capacity = 1;
         stream.wake();
         assertThat(store.held).hasValue(1);
         stream.cancel();
@@ -227,10 +227,10 @@ class RangeStreamTest {
     @Test
     void nothingIsReadForAClientThatHasGone() {
         RangeStream stream = stream();
-        sink.room = 1;
+        sink.capacity = 1;
         stream.wake();
         stream.cancel();
-        sink.room = 1;
+        sink.capacity = 1;
         stream.wake();
         assertThat(sink.parts).hasSize(1);
         assertThat(sink.ended).isFalse();

@@ -24,9 +24,9 @@ class ScanMemoryTest {
                         "-XX:MaxDirectMemorySize=32m",
                         "-XX:+ExitOnOutOfMemoryError");
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(said).isZero();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
         String all = LongScan.KEYS + " " + (long) LongScan.KEYS * LongScan.VALUE_BYTES;
-        assertThat(said.lines()).contains("grpc " + all, "thrift " + all);
+        assertThat(output.lines()).contains("grpc " + all, "thrift " + all);
     }
 }

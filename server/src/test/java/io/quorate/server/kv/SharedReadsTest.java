@@ -19,16 +19,16 @@ class SharedReadsTest {
     private final SharedReads reads = new SharedReads(this::ask, Runnable::run);
 
     private CompletableFuture<ReadResult> ask() {
-        CompletableFuture<ReadResult> permission = new CompletableFuture<>();
-        asked.add(permission);
-        return permission;
+        CompletableFuture<ReadResult> readIndex = new CompletableFuture<>();
+        asked.add(readIndex);
+        return readIndex;
     }
 
     private List<CompletableFuture<Long>> read(int count) {
         List<CompletableFuture<Long>> begun = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             begun.add(
-                    reads.read(permission -> ((ReadResult.Ready) permission).position())
+                    reads.read(readIndex -> ((ReadResult.Ready) readIndex).position())
                             .toCompletableFuture());
         }
         return begun;
@@ -36,7 +36,7 @@ class SharedReadsTest {
 
     /** Otherwise a read might miss a write that was acknowledged before it came. */
     @Test
-    void readRestsOnAPermissionThatWasAskedForAfterItCame() {
+    void readRestsOnAReadIndexThatWasAskedForAfterItCame() {
         List<CompletableFuture<Long>> first = read(4);
         List<CompletableFuture<Long>> later = read(10);
         assertThat(asked).hasSize(4);
@@ -56,7 +56,7 @@ class SharedReadsTest {
     }
 
     @Test
-    void readsOfOneBurstShareOnePermission() {
+    void readsOfOneBurstShareOneReadIndex() {
         List<CompletableFuture<Long>> together = new ArrayList<>();
         Burst.run(() -> together.addAll(read(10)));
         asked.remove().complete(ReadResult.Ready.at(1));
@@ -71,7 +71,7 @@ class SharedReadsTest {
     void eachReadFailsByItself() {
         CompletableFuture<?> broken =
                 reads.read(
-                                permission -> {
+                                readIndex -> {
                                     throw new ConsensusError.Closed().asException();
                                 })
                         .toCompletableFuture();
@@ -91,7 +91,7 @@ class SharedReadsTest {
                         },
                         Runnable::run);
         for (int i = 0; i < 10; i++) {
-            assertThat(broken.read(permission -> 1).toCompletableFuture())
+            assertThat(broken.read(readIndex -> 1).toCompletableFuture())
                     .isCompletedExceptionally();
         }
     }
@@ -104,6 +104,6 @@ class SharedReadsTest {
                         task -> {
                             throw new RejectedExecutionException("closed");
                         });
-        assertThat(late.read(permission -> 1).toCompletableFuture()).isCompletedExceptionally();
+        assertThat(late.read(readIndex -> 1).toCompletableFuture()).isCompletedExceptionally();
     }
 }

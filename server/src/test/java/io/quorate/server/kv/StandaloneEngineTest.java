@@ -118,7 +118,7 @@ class StandaloneEngineTest {
     }
 
     @Test
-    void damageOfTheStoreIsToldAsSuch() {
+    void damageOfTheStoreIsReportedAsSuch() {
         ConsensusError damage = new ConsensusError.Corrupt("store", 7, "is damaged");
         store.beforeApply =
                 () -> {
@@ -129,7 +129,7 @@ class StandaloneEngineTest {
     }
 
     @Test
-    void storeThatCannotTellItsPositionEndsWritesToo() {
+    void storeThatCannotReportItsPositionEndsWritesToo() {
         store.beforePosition =
                 () -> {
                     throw new IllegalStateException("broken");
@@ -158,7 +158,7 @@ class StandaloneEngineTest {
     }
 
     @Test
-    void writesBeyondTheLimitAreRefusedUntilThereIsRoom() throws Exception {
+    void writesBeyondTheLimitAreRefusedUntilThereIsCapacity() throws Exception {
         CountDownLatch goOn = new CountDownLatch(1);
         store.beforeApply = () -> await(goOn);
         List<CompletableFuture<Long>> writes = new ArrayList<>();

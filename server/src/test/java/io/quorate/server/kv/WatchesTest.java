@@ -42,20 +42,20 @@ class WatchesTest {
     private static final class FakeClient implements Watch.Client {
         final List<ChangePage> pages = new CopyOnWriteArrayList<>();
         final List<Throwable> ends = new CopyOnWriteArrayList<>();
-        volatile boolean room = true;
+        volatile boolean hasCapacity = true;
 
         /** Accepts one page, and then none before the test allows it. */
         boolean slow;
 
         @Override
         public boolean hasRoom() {
-            return room;
+            return hasCapacity;
         }
 
         @Override
         public void send(ChangePage page) {
             pages.add(page);
-            room = !slow;
+            hasCapacity = !slow;
         }
 
         @Override
@@ -85,7 +85,7 @@ class WatchesTest {
     }
 
     private Watch begin(FakeClient to) {
-        Watch watch = watches.make(new ChangeQuery("default", Bytes.EMPTY, 1), to);
+        Watch watch = watches.create(new ChangeQuery("default", Bytes.EMPTY, 1), to);
         watches.begin(watch);
         return watch;
     }
@@ -101,7 +101,7 @@ class WatchesTest {
                     return refusal(query);
                 });
         watch.wake();
-        clock.addAndGet(Watch.PATIENCE_NANOS - 1);
+        clock.addAndGet(Watch.REFUSAL_TIMEOUT_NANOS - 1);
         watch.wake();
         assertThat(client.ends).isEmpty();
         assertThat(asked).contains(8L).containsOnly(8L);
@@ -112,7 +112,7 @@ class WatchesTest {
         assertThat(client.pages).extracting(ChangePage::throughVersion).contains(7L, 9L);
         database.answer(WatchesTest::refusal);
         watch.wake();
-        clock.addAndGet(Watch.PATIENCE_NANOS - 1);
+        clock.addAndGet(Watch.REFUSAL_TIMEOUT_NANOS - 1);
         watch.wake();
         assertThat(client.ends).as("the time starts again").isEmpty();
     }
@@ -121,7 +121,7 @@ class WatchesTest {
     void watchEndsWhenItIsRefusedForTooLong() {
         database.answer(WatchesTest::refusal);
         Watch watch = begin(client);
-        clock.addAndGet(Watch.PATIENCE_NANOS);
+        clock.addAndGet(Watch.REFUSAL_TIMEOUT_NANOS);
         watch.wake();
 
         assertThat(client.ends).hasSize(1);
@@ -192,14 +192,14 @@ class WatchesTest {
             FakeClient next = new FakeClient();
             next.slow = true;
             slow.add(next);
-            Watch watch = watches.make(new ChangeQuery("default", Bytes.EMPTY, 1), next);
+            Watch watch = watches.create(new ChangeQuery("default", Bytes.EMPTY, 1), next);
             all.add(watch);
             watch.wake();
         }
         assertThat(slow.stream().filter(each -> !each.pages.isEmpty())).hasSize(64);
 
         for (int i = 0; i < 6; i++) {
-            slow.get(i).room = true;
+            slow.get(i).hasCapacity = true;
             all.get(i).wake();
         }
         for (int i = 64; i < 70; i++) {

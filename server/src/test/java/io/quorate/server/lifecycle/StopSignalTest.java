@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class StopSignalTest {
 
     @Test
-    void ownerIsToldAlsoIfTheClientsCannotBe() throws Exception {
+    void ownerIsNotifiedAlsoIfTheClientsCannotBe() throws Exception {
         ConsensusError why = new ConsensusError.StorageFailed("broken");
         StopSignal signal = new StopSignal();
         signal.handle(

@@ -32,7 +32,7 @@ class LineLimitTest {
         assertThat(limit.leftOut(7 + LATER - 1)).as("the window is not over").isEmpty();
         assertThat(limit.leftOut(7 + LATER))
                 .containsExactly(new LineLimit.LeftOut("a", "WARN", "x {}", 5));
-        assertThat(limit.leftOut(7 + LATER)).as("told once").isEmpty();
+        assertThat(limit.leftOut(7 + LATER)).as("reported once").isEmpty();
         assertThat(admitted("a", "x {}", 9, 8 + LATER)).isEqualTo(3);
     }
 
@@ -44,7 +44,7 @@ class LineLimitTest {
     }
 
     @Test
-    void kindsDoNotTakeRoomFromEachOther() {
+    void kindsDoNotTakeCapacityFromEachOther() {
         assertThat(admitted("a", "x", 9, 0)).isEqualTo(3);
         assertThat(admitted("a", "y", 9, 0)).isEqualTo(3);
         assertThat(admitted("b", "x", 9, 0)).isEqualTo(3);
@@ -61,9 +61,9 @@ class LineLimitTest {
             admitted += admits("a", "peer " + i + " is broken", "", i) ? 1 : 0;
         }
         assertThat(admitted).isEqualTo(32 + 3);
-        List<LineLimit.LeftOut> told = limit.leftOut(20_000 + LATER);
-        assertThat(told).hasSize(1);
-        assertThat(told.get(0).count()).isEqualTo(10_000 - admitted);
+        List<LineLimit.LeftOut> dropped = limit.leftOut(20_000 + LATER);
+        assertThat(dropped).hasSize(1);
+        assertThat(dropped.get(0).count()).isEqualTo(10_000 - admitted);
         assertThat(admits("a", "peer 1 is broken", "", 20_000 + LATER)).isTrue();
     }
 }

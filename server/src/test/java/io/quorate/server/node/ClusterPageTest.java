@@ -35,7 +35,7 @@ class ClusterPageTest {
     @TempDir private Path folder;
 
     @Test
-    void pageTellsTheTruthWhileNodesComeAndGo() throws Exception {
+    void pageReportsTheTruthWhileNodesComeAndGo() throws Exception {
         assumeTrue(Browser.program().isPresent(), Browser.MISSING);
         Path profile = Files.createDirectory(folder.resolve("browser"));
         try (TestNodes nodes =

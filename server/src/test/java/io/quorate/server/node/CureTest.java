@@ -47,17 +47,19 @@ class CureTest {
     @Test
     void stateComesFromAnotherReplicaAndPromisesComeFromNowhere() throws IOException {
         NodeConfig config = config(3);
-        Cure cure = new Cure(config, SERVE);
-        assertThat(cure.of(damageIn(config, "kv")).orElseThrow())
+        Cure advice = new Cure(config, SERVE);
+        assertThat(advice.of(damageIn(config, "kv")).orElseThrow())
                 .endsWith("as the user who owns its data: " + SERVE + " --rebuild");
         assertThat(Cure.withoutConfig(config.dataDirectory(), damageIn(config, "kv")))
                 .contains("--rebuild", "as the user who owns its data");
-        assertThat(cure.of(new ConsensusError.Diverged(1, Bytes.EMPTY, Bytes.EMPTY)).orElseThrow())
+        assertThat(
+                        advice.of(new ConsensusError.Diverged(1, Bytes.EMPTY, Bytes.EMPTY))
+                                .orElseThrow())
                 .endsWith(SERVE + " --rebuild");
-        assertThat(cure.of(damageIn(config, "consensus")).orElseThrow())
+        assertThat(advice.of(damageIn(config, "consensus")).orElseThrow())
                 .endsWith("quorate cluster remove 2 --endpoints localhost:201,localhost:203");
-        assertThat(cure.of(new ConsensusError.StorageFailed("no space"))).isEmpty();
-        assertThat(cure.addedTo(damageIn(config, "kv")).message())
+        assertThat(advice.of(new ConsensusError.StorageFailed("no space"))).isEmpty();
+        assertThat(advice.addedTo(damageIn(config, "kv")).message())
                 .startsWith("corrupt: ")
                 .endsWith("--rebuild");
     }

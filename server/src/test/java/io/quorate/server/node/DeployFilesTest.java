@@ -103,13 +103,13 @@ class DeployFilesTest {
                             "http://"
                                     + nodes.node(nodes.leader()).httpAddress().orElseThrow()
                                     + "/metrics");
-            String told =
+            String output =
                     HttpClient.newHttpClient()
                             .send(
                                     HttpRequest.newBuilder(metrics).build(),
                                     HttpResponse.BodyHandlers.ofString())
                             .body();
-            assertThat(metricsIn(told)).containsAll(named);
+            assertThat(metricsIn(output)).containsAll(named);
         }
     }
 

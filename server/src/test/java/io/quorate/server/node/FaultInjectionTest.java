@@ -69,7 +69,7 @@ class FaultInjectionTest {
 
     @ParameterizedTest
     @CsvSource({"TIMEOUT, TIMEOUT", "CORRUPTION, CORRUPT", "NETWORK, UNAVAILABLE"})
-    void readsFailAsTheFaultSaysUntilItEnds(Fault.Kind kind, String code) throws Exception {
+    void readsFailAsTheFaultSpecifiesUntilItEnds(Fault.Kind kind, String code) throws Exception {
         try (TestNodes nodes = TestNodes.replicated(directory, 3, "kv.fault_injection=true");
                 KvClient one = alone(nodes.address(1));
                 KvClient other = alone(nodes.address(2))) {

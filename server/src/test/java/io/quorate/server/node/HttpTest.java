@@ -31,7 +31,7 @@ class HttpTest {
     @TempDir private Path directory;
 
     @Test
-    void metricsStatusAndClientTellTheSameFigures() throws Exception {
+    void metricsStatusAndClientReportTheSameFigures() throws Exception {
         try (TestNodes nodes = TestNodes.replicated(directory, 3, "http.listen=localhost:0");
                 KvClient client = KvClient.create(KvClientConfig.of(List.of(nodes.address(1))))) {
             for (int i = 0; i < 20; i++) {
@@ -41,11 +41,13 @@ class HttpTest {
             int leader = nodes.leader();
             Map<String, Object> status = JsonText.object(get(nodes.node(leader), "/status"));
             String metrics = get(nodes.node(leader), "/metrics");
-            StatusReply told = askedByClient(nodes.address(leader));
-            assertThat(told.getDecided()).isGreaterThanOrEqualTo(20);
-            assertThat(status.get("decided")).isEqualTo((double) told.getDecided());
-            assertThat(metric(metrics, "quorate_decided_position")).isEqualTo(told.getDecided());
-            assertThat(metric(metrics, "quorate_applied_position")).isEqualTo(told.getApplied());
+            StatusReply reported = askedByClient(nodes.address(leader));
+            assertThat(reported.getDecided()).isGreaterThanOrEqualTo(20);
+            assertThat(status.get("decided")).isEqualTo((double) reported.getDecided());
+            assertThat(metric(metrics, "quorate_decided_position"))
+                    .isEqualTo(reported.getDecided());
+            assertThat(metric(metrics, "quorate_applied_position"))
+                    .isEqualTo(reported.getApplied());
             assertThat(metric(metrics, "quorate_leading")).isEqualTo(1);
             assertThat(metric(metrics, "quorate_frontend_calls_total{protocol=\"grpc\"}"))
                     .isGreaterThanOrEqualTo(20);
@@ -138,7 +140,7 @@ class HttpTest {
     }
 
     @Test
-    void everyNodeTellsThePastOfAll() throws Exception {
+    void everyNodeReportsThePastOfAll() throws Exception {
         try (TestNodes nodes = TestNodes.replicated(directory, 3, "http.listen=localhost:0")) {
             Node asked = nodes.node(nodes.follower());
             TestNodes.await(

@@ -145,8 +145,8 @@ class KnownCallersTest {
             int erring = nodes.leader() % 3 + 1;
             nodes.stop(erring);
             Files.writeString(directory.resolve("node.token"), token(KvRole.READ).secret());
-            List<String> told = logged(() -> nodes.start(erring));
-            assertThat(told)
+            List<String> log = logged(() -> nodes.start(erring));
+            assertThat(log)
                     .anySatisfy(
                             line ->
                                     assertThat(line)
@@ -241,7 +241,7 @@ class KnownCallersTest {
     void noSecretIsLoggedOrShown() throws Exception {
         KvToken wrong = TokenText.make("read");
         List<String> shown = new ArrayList<>();
-        List<String> told =
+        List<String> log =
                 logged(
                         () -> {
                             try (TestNodes nodes = cluster("log.level=debug");
@@ -263,8 +263,8 @@ class KnownCallersTest {
                                 throw new UncheckedIOException(e);
                             }
                         });
-        shown.addAll(told);
-        assertThat(told).anySatisfy(line -> assertThat(line).startsWith("refuses Write from "));
+        shown.addAll(log);
+        assertThat(log).anySatisfy(line -> assertThat(line).startsWith("refuses Write from "));
         assertThat(shown).anySatisfy(page -> assertThat(page).contains("server.node_token_file"));
         List<String> secrets = new ArrayList<>(List.of(wrong.secret()));
         tokens.values().forEach(token -> secrets.add(token.secret()));

@@ -256,7 +256,7 @@ class NodeTest {
     }
 
     @Test
-    void nodeWhosePortIsTakenSaysSoAndLeavesNothingRunning() throws Exception {
+    void nodeWhosePortIsTakenReportsItAndLeavesNothingRunning() throws Exception {
         try (TestNodes nodes = TestNodes.replicated(directory, 1);
                 KvClient client = client(nodes.address(1))) {
             put(client, "k", "v");
@@ -270,7 +270,7 @@ class NodeTest {
     }
 
     @Test
-    void nodeWhoseEngineCannotBeMadeSaysWhyAndLeavesNothingRunning() throws Exception {
+    void nodeWhoseEngineCannotBeMadeReportsWhyAndLeavesNothingRunning() throws Exception {
         try (TestNodes nodes = TestNodes.replicated(directory, 1)) {
             nodes.stop(1);
             Set<Thread> before = TestNodes.threads();
@@ -303,7 +303,7 @@ class NodeTest {
     }
 
     @Test
-    void statusOfAStandaloneNodeTellsWhatItIs() throws Exception {
+    void statusOfAStandaloneNodeReportsWhatItIs() throws Exception {
         try (TestNodes nodes = TestNodes.standalone(directory, "memory");
                 KvClient client = client(nodes.address(1))) {
             put(client, "k", "v");

@@ -66,7 +66,7 @@ class ProgramsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"grpc", "thrift"})
-    void aKeyExpiresWithoutAnyFurtherCall(String protocol) throws Exception {
+    void aKeyExpiresWithoutAnyOtherCall(String protocol) throws Exception {
         try (TestNodes nodes = TestNodes.standalone(directory, "memory");
                 KvClient client =
                         KvClient.create(

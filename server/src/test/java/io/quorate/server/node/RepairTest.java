@@ -78,9 +78,9 @@ class RepairTest {
             NodeStop stop = nodes.node(1).stopped().toCompletableFuture().get(1, TimeUnit.MINUTES);
 
             assertThat(stop.message()).contains(SEGMENT);
-            KvClientConfig impatient =
+            KvClientConfig shortTimeout =
                     new KvClientConfig(List.of(nodes.address(1)), Duration.ofMillis(300), false);
-            try (KvClient client = KvClient.create(impatient)) {
+            try (KvClient client = KvClient.create(shortTimeout)) {
                 assertThatThrownBy(
                                 () ->
                                         client.put("default", Bytes.utf8("key 0"), Bytes.EMPTY)

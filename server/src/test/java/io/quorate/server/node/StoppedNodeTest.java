@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The owner of a node is told when it has stopped for good, and can start it again. */
+/** The owner of a node is notified when it has stopped permanently, and can start it again. */
 @Timeout(120)
 class StoppedNodeTest {
 
@@ -39,7 +39,8 @@ class StoppedNodeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"raft", "paxos"})
-    void leaderWhoseDiskFailsTellsItsOwnerAndGoesOnAfterANewStart(String engine) throws Exception {
+    void leaderWhoseDiskFailsNotifiesItsOwnerAndGoesOnAfterANewStart(String engine)
+            throws Exception {
         try (TestNodes nodes =
                         TestNodes.replicated(
                                 directory,
@@ -51,7 +52,7 @@ class StoppedNodeTest {
             int broken = nodes.leader();
             Node node = nodes.node(broken);
             CompletableFuture<StatusReply> shown = new CompletableFuture<>();
-            CompletableFuture<NodeStop> told =
+            CompletableFuture<NodeStop> stopped =
                     node.stopped()
                             .thenApply(
                                     stop -> {
@@ -64,7 +65,7 @@ class StoppedNodeTest {
             // The leader cannot tell whether this takes effect.
             client.put(MAIN, Bytes.utf8("open"), Bytes.utf8("value"));
 
-            NodeStop stop = told.get(60, TimeUnit.SECONDS);
+            NodeStop stop = stopped.get(60, TimeUnit.SECONDS);
             assertThat(stop.error())
                     .isEqualTo(new ConsensusError.StorageFailed(BreakingStorageProvider.MESSAGE));
             assertThat(stop.restartHelps()).isTrue();
@@ -94,7 +95,7 @@ class StoppedNodeTest {
     }
 
     @Test
-    void ownerThatClosesANodeIsNotTold() throws Exception {
+    void ownerThatClosesANodeIsNotNotified() throws Exception {
         try (TestNodes nodes = TestNodes.standalone(directory, "memory")) {
             Node node = nodes.node(1);
             nodes.stop(1);

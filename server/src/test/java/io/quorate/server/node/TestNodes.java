@@ -43,7 +43,7 @@ public final class TestNodes implements AutoCloseable {
         return standalone(directory, store, listen, "localhost:0");
     }
 
-    /** A node on its own that shows itself at {@code http}. */
+    /** A node on its own that serves its pages at {@code http}. */
     static TestNodes standalone(Path directory, String store, String listen, String http)
             throws IOException {
         Path file = directory.resolve("standalone.toml");

@@ -45,7 +45,7 @@ class AdviceTest {
     }
 
     @Test
-    void reasonWhyANodeIsNotReachedIsTold() {
+    void reasonWhyANodeIsNotReachedIsReported() {
         assertThat(first(State.DEGRADED, Condition.UNREACHED)).contains("access refused");
     }
 }

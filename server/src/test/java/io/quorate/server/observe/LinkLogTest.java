@@ -14,20 +14,20 @@ class LinkLogTest {
     private final List<PastEvent.Builder> events = new ArrayList<>();
     private final LinkLog log = new LinkLog(events::add);
 
-    private void look(boolean connected) {
+    private void compare(boolean connected) {
         LinkStatus link = LinkStatus.newBuilder().setNode(2).setConnected(connected).build();
-        log.look(StatusReply.newBuilder().addLinks(link).build());
+        log.compare(StatusReply.newBuilder().addLinks(link).build());
     }
 
     @Test
-    void lossAndReturnAreToldOnceAndNotTheFirstConnection() {
-        look(false);
-        look(true);
-        look(true);
+    void lossAndReturnAreReportedOnceAndNotTheFirstConnection() {
+        compare(false);
+        compare(true);
+        compare(true);
         assertThat(events).isEmpty();
-        look(false);
-        look(false);
-        look(true);
+        compare(false);
+        compare(false);
+        compare(true);
         assertThat(events)
                 .extracting(PastEvent.Builder::getDetail)
                 .containsExactly("lost the connection to node 2", "connected to node 2 again");

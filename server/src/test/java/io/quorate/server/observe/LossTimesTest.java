@@ -21,12 +21,12 @@ class LossTimesTest {
 
     @Test
     void timeOfALossStaysUntilTheNextLoss() {
-        assertThat(told(LOSS)).contains(LOSS);
-        assertThat(told(LOSS.plusMillis(800))).contains(LOSS);
-        assertThat(told(LOSS.plusSeconds(60))).contains(LOSS.plusSeconds(60));
+        assertThat(shown(LOSS)).contains(LOSS);
+        assertThat(shown(LOSS.plusMillis(800))).contains(LOSS);
+        assertThat(shown(LOSS.plusSeconds(60))).contains(LOSS.plusSeconds(60));
     }
 
-    private Optional<Instant> told(Instant found) {
+    private Optional<Instant> shown(Instant found) {
         NodeVerdict lost =
                 new NodeVerdict(
                         3,
@@ -39,7 +39,8 @@ class LossTimesTest {
                         "",
                         0,
                         "");
-        return times.steady(new ClusterVerdict(State.DEGRADED, 1, List.of(lost), OptionalInt.of(0)))
+        return times.withFirstLossTimes(
+                        new ClusterVerdict(State.DEGRADED, 1, List.of(lost), OptionalInt.of(0)))
                 .nodes()
                 .get(0)
                 .since();

@@ -27,7 +27,7 @@ class OperatorCommandsTest {
     }
 
     @Test
-    void nodeWithFurtherOptionsIsNotStartedWithoutThem() {
+    void nodeWithAdditionalOptionsIsNotStartedWithoutThem() {
         String serve = "io.quorate.cli.Main serve --config /etc/quorate.toml --node 1";
         assertThat(OperatorCommands.config(serve)).isPresent();
         assertThat(OperatorCommands.config(serve + " --set server.data_dir=/var/lib/quorate"))

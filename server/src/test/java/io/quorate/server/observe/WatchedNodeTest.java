@@ -74,7 +74,7 @@ class WatchedNodeTest {
     }
 
     @Test
-    void pastIsAskedForWhereItEndedAndToldInTheTimeOfThisNode() {
+    void pastIsAskedForWhereItEndedAndShownInTheTimeOfThisNode() {
         long now = System.currentTimeMillis();
         long ahead = TimeUnit.HOURS.toMillis(1);
         node.refresh();

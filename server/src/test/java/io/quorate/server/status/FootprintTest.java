@@ -49,12 +49,12 @@ class FootprintTest {
     void keysFollowWritesEachSecondWhileTheyAreFew() {
         keys = 0;
         Footprint footprint = new Footprint(database, Runnable::run, clock::get);
-        assertThat(toldASecondAfter(3, footprint)).isEqualTo(3);
-        assertThat(toldASecondAfter(5_000, footprint)).isEqualTo(5_000);
-        assertThat(toldASecondAfter(5_001, footprint)).isEqualTo(5_000);
+        assertThat(reportedASecondAfter(3, footprint)).isEqualTo(3);
+        assertThat(reportedASecondAfter(5_000, footprint)).isEqualTo(5_000);
+        assertThat(reportedASecondAfter(5_001, footprint)).isEqualTo(5_000);
     }
 
-    private long toldASecondAfter(long written, Footprint footprint) {
+    private long reportedASecondAfter(long written, Footprint footprint) {
         keys = written;
         clock.addAndGet(TimeUnit.SECONDS.toNanos(1));
         footprint.addTo(StatusReply.newBuilder().setApplied(written));

@@ -6,36 +6,41 @@ import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.function.LongSupplier;
 
-/** The room in a folder for a file that the node can do without: what log and store do not need. */
-public final class SpareRoom {
+/**
+ * The disk space that a temporary file may take in a folder: what is left after the needs of the
+ * log and the store.
+ */
+public final class SpareSpace {
 
-    /** Others write too, so the disk is asked again after so many bytes. */
+    /** Other writers share the disk, so the free space is checked again after this many bytes. */
     private static final long STEP_BYTES = 1L << 20;
 
     private final Path folder;
     private final LongSupplier bytes;
 
     /**
-     * @param bytes tells how many bytes can be spared now
+     * @param bytes returns the number of bytes that can be spared now
      */
-    public SpareRoom(Path folder, LongSupplier bytes) {
+    public SpareSpace(Path folder, LongSupplier bytes) {
         this.folder = folder;
         this.bytes = bytes;
     }
 
-    /** The room that the folder's file system reports; unlimited if it reports no size. */
-    public static SpareRoom in(Path folder) {
+    /** The spare space on the folder's file system; unlimited if that reports no size. */
+    public static SpareSpace in(Path folder) {
         long size = folder.toFile().getTotalSpace();
-        long kept = 2 * Reserve.wantedBytes(size);
-        return new SpareRoom(
-                folder, () -> size == 0 ? Long.MAX_VALUE : FileVolume.usable(folder) - kept);
+        long reserved = 2 * Reserve.wantedBytes(size);
+        return new SpareSpace(
+                folder, () -> size == 0 ? Long.MAX_VALUE : FileVolume.usable(folder) - reserved);
     }
 
     public Path folder() {
         return folder;
     }
 
-    /** A stream to a file in the folder that fails before it takes more than can be spared. */
+    /**
+     * Wraps the stream of a file in the folder, so that it fails before it exceeds the spare space.
+     */
     public OutputStream limit(OutputStream file) {
         return new FilterOutputStream(file) {
             private long allowed;
@@ -46,16 +51,16 @@ public final class SpareRoom {
             }
 
             @Override
-            public void write(byte[] piece, int offset, int length) throws IOException {
+            public void write(byte[] chunk, int offset, int length) throws IOException {
                 if (length > allowed) {
                     allowed = Math.min(bytes.getAsLong(), length + STEP_BYTES);
                 }
                 if (length > allowed) {
                     throw new IOException(
-                            folder + " has no room to spare: free some, or ask another node");
+                            folder + " has no space to spare: free some, or use another node");
                 }
                 allowed -= length;
-                out.write(piece, offset, length);
+                out.write(chunk, offset, length);
             }
         };
     }
