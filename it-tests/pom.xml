@@ -90,17 +90,11 @@
       <artifactId>simulation</artifactId>
       <version>${revision}</version>
       <scope>test</scope>
-      <exclusions>
-        <!-- The engines' tests. -->
-        <exclusion>
-          <groupId>io.quorate</groupId>
-          <artifactId>consensus-raft</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>io.quorate</groupId>
-          <artifactId>consensus-paxos</artifactId>
-        </exclusion>
-      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>bench</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>

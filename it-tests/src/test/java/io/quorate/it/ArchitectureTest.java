@@ -39,7 +39,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void mockUsesTheApiAlone() {
+    void mockUsesTheApiAndTheHostAlone() {
         classes()
                 .that()
                 .resideInAPackage("io.quorate.mock..")
@@ -48,6 +48,7 @@ class ArchitectureTest {
                 .resideInAnyPackage(
                         "io.quorate.mock..",
                         "io.quorate.api..",
+                        "io.quorate.runtime..",
                         "java..",
                         "org.jspecify..",
                         "org.slf4j..")
@@ -208,15 +209,10 @@ class ArchitectureTest {
     }
 
     @Test
-    void nodesAreStartedInTheBackgroundWithoutTheBenchmark() {
+    void productKnowsNoBenchmark() {
         noClasses()
                 .that()
-                .resideInAnyPackage("io.quorate.cli..", "io.quorate.process..")
-                .and()
-                .resideOutsideOfPackages(
-                        "io.quorate.cli.bench..",
-                        "io.quorate.cli.failover..",
-                        "io.quorate.cli.snapshot..")
+                .resideOutsideOfPackages("io.quorate.bench..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("io.quorate.bench..")
@@ -236,14 +232,27 @@ class ArchitectureTest {
     }
 
     @Test
-    void benchmarkMeasuresThroughTheApiAlone() {
+    void benchmarkNamesNoEngineTransportOrStore() {
         noClasses()
                 .that()
                 .resideInAPackage("io.quorate.bench..")
                 .should()
                 .dependOnClassesThat(
                         oursOutside(
-                                "io.quorate.bench..", "io.quorate.api..", "io.quorate.process.."))
+                                "io.quorate.bench..",
+                                "io.quorate.api..",
+                                "io.quorate.process..",
+                                "io.quorate.cli..",
+                                "io.quorate.server.config..",
+                                "io.quorate.server.node..",
+                                "io.quorate.server.json..",
+                                "io.quorate.server.log..",
+                                "io.quorate.kv",
+                                "io.quorate.kv.state..",
+                                "io.quorate.kv.client..",
+                                "io.quorate.kv.protocol..",
+                                "io.quorate.kv.v1..",
+                                "io.quorate.admin.v1.."))
                 .check(quorate);
     }
 

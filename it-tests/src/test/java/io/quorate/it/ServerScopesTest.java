@@ -49,7 +49,7 @@ class ServerScopesTest {
 
     @Test
     void swappedModulesAreThereAtRunTimeOnly() throws IOException {
-        for (String user : List.of("server", "cli", "bench")) {
+        for (String user : List.of("server", "cli")) {
             assertThat(dependencies(user))
                     .filteredOn(dependency -> SWAPPED.contains(dependency.artifact()))
                     .as(user)
@@ -64,12 +64,16 @@ class ServerScopesTest {
     }
 
     @Test
-    void benchmarkHasEveryEngineAndTransportAndNothingOfTheStore() throws IOException {
-        Set<String> expected = new TreeSet<>(SWAPPED);
-        expected.removeIf(module -> module.startsWith("kv-"));
-        assertThat(broughtBy("bench"))
-                .containsAll(expected)
-                .noneMatch(module -> module.startsWith("kv-"));
+    void benchmarkStandsAboveTheCommand() throws IOException {
+        assertThat(broughtBy("bench")).contains("cli").containsAll(SWAPPED);
+        assertThat(broughtBy("cli")).doesNotContain("bench");
+    }
+
+    @Test
+    void shippedCommandsNeedNoTestLibrary() throws IOException {
+        assertThat(broughtBy("distribution"))
+                .contains("simulation", "bench")
+                .doesNotContain("testkit", "junit-jupiter-api", "assertj-core");
     }
 
     @Test
@@ -84,7 +88,7 @@ class ServerScopesTest {
         assertThat(broughtBy("server"))
                 .contains("consensus-raft", "transport-grpc", "kv-grpc", "kv-rocksdb")
                 .doesNotContainAnyElementsOf(OF_THE_COMMAND);
-        assertThat(broughtBy("cli")).as("names in this test").containsAll(OF_THE_COMMAND);
+        assertThat(broughtBy("bench")).as("names in this test").containsAll(OF_THE_COMMAND);
     }
 
     /** The run-time dependencies of a module, direct and indirect. */
