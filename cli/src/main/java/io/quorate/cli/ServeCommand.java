@@ -21,10 +21,10 @@ import io.quorate.server.config.LogConfig;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.NodeFolder;
 import io.quorate.server.log.Logging;
-import io.quorate.server.node.Cure;
 import io.quorate.server.node.Node;
 import io.quorate.server.node.NodeRebuild;
 import io.quorate.server.node.NodeStop;
+import io.quorate.server.node.RecoveryAdvice;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -90,7 +90,7 @@ final class ServeCommand extends BaseCommand {
     }
 
     private int serve(NodeConfig config, ExitReason reason) throws InterruptedException {
-        Cure advice = new Cure(config, options.serveCommand(config.self()));
+        RecoveryAdvice advice = new RecoveryAdvice(config, options.serveCommand(config.self()));
         try {
             if (rebuild) {
                 rebuild(config);
@@ -116,7 +116,7 @@ final class ServeCommand extends BaseCommand {
     }
 
     /** Runs the node, and restarts it to repair damaged files, unless its disk keeps failing. */
-    private int runUntilStopped(NodeConfig config, Cure advice, ExitReason reason) {
+    private int runUntilStopped(NodeConfig config, RecoveryAdvice advice, ExitReason reason) {
         NodeProcess process = start(config);
         ArrayDeque<Long> restarts = new ArrayDeque<>();
         while (process.closesForRepair()) {

@@ -15,8 +15,8 @@ import io.quorate.cli.command.TypedName;
 import io.quorate.cli.command.UsageException;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.json.Json;
-import io.quorate.server.node.Cure;
 import io.quorate.server.node.NodeTrial;
+import io.quorate.server.node.RecoveryAdvice;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -166,7 +166,7 @@ final class WalCommand extends JsonCommand {
     }
 
     private void reportDamage(Path directory, ConsensusError.Corrupt damage) {
-        String advice = TypedName.in(Cure.withoutConfig(directory, damage));
+        String advice = TypedName.in(RecoveryAdvice.withoutConfig(directory, damage));
         report(
                 new Json()
                         .put("sound", false)

@@ -5,7 +5,7 @@ import io.quorate.server.config.ClientProtocols;
 import io.quorate.server.config.Config;
 import io.quorate.server.config.ConfigReader;
 import io.quorate.server.config.PlainPath;
-import io.quorate.server.forms.Numbers;
+import io.quorate.server.dialect.Numbers;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;

@@ -2,7 +2,7 @@ package io.quorate.server.config;
 
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
-import io.quorate.server.forms.Numbers;
+import io.quorate.server.dialect.Numbers;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package io.quorate.server.config;
 
 import io.quorate.api.Setting;
-import io.quorate.server.forms.Form;
-import io.quorate.server.forms.Given;
-import io.quorate.server.forms.Numbers;
-import io.quorate.server.forms.Translation;
+import io.quorate.server.dialect.Form;
+import io.quorate.server.dialect.Given;
+import io.quorate.server.dialect.Numbers;
+import io.quorate.server.dialect.Translation;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;

@@ -47,7 +47,7 @@ record NodeParts(NodeConfig config) implements NodeRepair.Parts {
 
     @Override
     public boolean isInStore(ConsensusError.Corrupt damage) {
-        return Cure.isInStore(config.dataDirectory(), damage);
+        return RecoveryAdvice.isInStore(config.dataDirectory(), damage);
     }
 
     @Override

@@ -55,7 +55,7 @@ public record NodeStop(ConsensusError error) {
         return error instanceof ConsensusError.Diverged
                 ? error.message()
                         + ": 'quorate serve --rebuild', run "
-                        + Cure.AS_OWNER
+                        + RecoveryAdvice.AS_OWNER
                         + ", gives it the state of another one"
                 : error.message();
     }

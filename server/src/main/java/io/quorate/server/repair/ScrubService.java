@@ -5,7 +5,7 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.Transport;
 import io.quorate.kv.KvStore;
 import io.quorate.kv.v1.StatusReply;
-import io.quorate.runtime.repair.Upkeep;
+import io.quorate.runtime.repair.Scrubber;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.kv.HistoryRelease;
 import io.quorate.server.kv.ReplicatedDatabase;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 @Singleton
 @Replicated
-final class ScrubService implements NodeService, StatusPart, Upkeep.Owner {
+final class ScrubService implements NodeService, StatusPart, Scrubber.Owner {
     private final NodeConfig config;
     private final NodeRepair repair;
     private final ConsensusEngine engine;
@@ -33,7 +33,7 @@ final class ScrubService implements NodeService, StatusPart, Upkeep.Owner {
     private final ReplicatedDatabase database;
     private final StopSignal stop;
     private final DamageMark mark;
-    private volatile @Nullable Upkeep upkeep;
+    private volatile @Nullable Scrubber scrubber;
 
     ScrubService(
             NodeConfig config,
@@ -59,7 +59,7 @@ final class ScrubService implements NodeService, StatusPart, Upkeep.Owner {
     public void start() {
         if (NodeRepair.isOn(config)) {
             repair.finish();
-            upkeep = repair.files().startUpkeep(engine, transport, this);
+            scrubber = repair.files().startScrubber(engine, transport, this);
         }
     }
 
@@ -98,8 +98,8 @@ final class ScrubService implements NodeService, StatusPart, Upkeep.Owner {
 
     @Override
     public void stop() {
-        Upkeep running = upkeep;
-        upkeep = null;
+        Scrubber running = scrubber;
+        scrubber = null;
         if (running != null) {
             running.close();
             engine.status().failure().ifPresent(mark::set);
@@ -108,7 +108,7 @@ final class ScrubService implements NodeService, StatusPart, Upkeep.Owner {
 
     @Override
     public void addTo(StatusReply.Builder status) {
-        Upkeep running = upkeep;
+        Scrubber running = scrubber;
         status.putCounters("scrubbed_bytes", running == null ? 0 : running.scrubbedBytes());
         repair.report().addTo(status);
     }

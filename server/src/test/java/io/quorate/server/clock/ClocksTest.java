@@ -3,14 +3,18 @@ package io.quorate.server.clock;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.NodeId;
+import io.quorate.kv.KvCommand;
+import io.quorate.kv.PositionedCommand;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.kv.FakeKvStore;
+import io.quorate.server.kv.HistoryRelease;
 import io.quorate.server.peer.TestPeers;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,5 +54,21 @@ class ClocksTest {
         StatusReply.Builder status = StatusReply.newBuilder();
         clocks.addTo(status);
         return status.build();
+    }
+
+    @Test
+    void clockThatIsNotComparedYetExpiresNoKey(@TempDir Path directory) throws IOException {
+        TestPeers peers = new TestPeers(directory);
+        TestPeers.Peer ahead = peers.start(1, 1_000 + HOUR);
+        peers.startSilent(2, 1_000);
+        VersionedStore store = new VersionedStore(new FakeKvStore());
+        store.apply(
+                List.of(
+                        new PositionedCommand(
+                                1, new KvCommand(HistoryRelease.NO_OP, Optional.empty(), 1_000))));
+        Clocks clocks = new Clocks(NodeId.of(1), store, ahead.directory(), ahead.scheduler());
+
+        assertThat(clocks.awaitsComparison()).isTrue();
+        assertThat(clocks.comparedMillis()).isEqualTo(1_000);
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.NodeId;
-import io.quorate.server.forms.Numbers;
+import io.quorate.server.dialect.Numbers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

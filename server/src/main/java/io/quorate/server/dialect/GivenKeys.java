@@ -1,4 +1,4 @@
-package io.quorate.server.forms;
+package io.quorate.server.dialect;
 
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

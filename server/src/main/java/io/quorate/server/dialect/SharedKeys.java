@@ -1,4 +1,4 @@
-package io.quorate.server.forms;
+package io.quorate.server.dialect;
 
 import static java.util.Map.entry;
 

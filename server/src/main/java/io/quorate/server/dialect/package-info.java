@@ -3,6 +3,6 @@
  * own reader.
  */
 @NullMarked
-package io.quorate.server.forms;
+package io.quorate.server.dialect;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.quorate.server.forms;
+package io.quorate.server.dialect;
 
 /**
  * A value of a config file.

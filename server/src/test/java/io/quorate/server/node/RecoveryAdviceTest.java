@@ -20,7 +20,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class CureTest {
+class RecoveryAdviceTest {
 
     private static final String SERVE = "quorate serve --config a.toml --node 2";
 
@@ -47,10 +47,10 @@ class CureTest {
     @Test
     void stateComesFromAnotherReplicaAndPromisesComeFromNowhere() throws IOException {
         NodeConfig config = config(3);
-        Cure advice = new Cure(config, SERVE);
+        RecoveryAdvice advice = new RecoveryAdvice(config, SERVE);
         assertThat(advice.of(damageIn(config, "kv")).orElseThrow())
                 .endsWith("as the user who owns its data: " + SERVE + " --rebuild");
-        assertThat(Cure.withoutConfig(config.dataDirectory(), damageIn(config, "kv")))
+        assertThat(RecoveryAdvice.withoutConfig(config.dataDirectory(), damageIn(config, "kv")))
                 .contains("--rebuild", "as the user who owns its data");
         assertThat(
                         advice.of(new ConsensusError.Diverged(1, Bytes.EMPTY, Bytes.EMPTY))
@@ -67,7 +67,7 @@ class CureTest {
     @Test
     void nodeThatIsAloneNeedsABackup() throws IOException {
         NodeConfig config = config(1);
-        assertThat(new Cure(config, SERVE).of(damageIn(config, "kv")).orElseThrow())
+        assertThat(new RecoveryAdvice(config, SERVE).of(damageIn(config, "kv")).orElseThrow())
                 .contains("quorate cluster restore FILE");
     }
 
@@ -77,7 +77,7 @@ class CureTest {
         Path log =
                 Files.createDirectories(
                         config.dataDirectory().resolve(NodeConfig.CONSENSUS_FOLDER));
-        Cure advice = new Cure(config, SERVE);
+        RecoveryAdvice advice = new RecoveryAdvice(config, SERVE);
         ConsensusError failure = new ConsensusError.StorageFailed("any text");
 
         DirectoryLock own = DirectoryLock.acquire(log);

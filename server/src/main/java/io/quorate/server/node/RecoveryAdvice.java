@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * Recovery advice for a node whose files are damaged, lost or wrong. Its commands can be run
  * unchanged.
  */
-public final class Cure {
+public final class RecoveryAdvice {
 
     /** If root created files in a node's folder, the node's service could no longer start. */
     static final String AS_OWNER = "as the user who owns its data";
@@ -27,7 +27,7 @@ public final class Cure {
     /**
      * @param serve the command that starts this node
      */
-    public Cure(NodeConfig config, String serve) {
+    public RecoveryAdvice(NodeConfig config, String serve) {
         this.config = config;
         this.serve = serve;
     }

@@ -1,4 +1,4 @@
-package io.quorate.server.forms;
+package io.quorate.server.dialect;
 
 import io.quorate.api.HostPort;
 import java.util.ArrayList;
