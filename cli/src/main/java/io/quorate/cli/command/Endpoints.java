@@ -4,6 +4,7 @@ import io.quorate.cli.local.ClusterFolder;
 import io.quorate.kv.client.KvAdmin;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientConfig;
+import io.quorate.server.config.ShellWord;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

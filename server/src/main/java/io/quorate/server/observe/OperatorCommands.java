@@ -7,6 +7,7 @@ import io.quorate.kv.protocol.KvTls;
 import io.quorate.kv.v1.MemberStatus;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.config.ConfigReader;
+import io.quorate.server.config.ShellWord;
 import io.quorate.server.json.Json;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,8 +34,6 @@ final class OperatorCommands {
     private static final Pattern SERVE =
             Pattern.compile(
                     " serve(?: --config[= ](?<config>(?:(?! --).)+)| --node(?:_id)?[= ]\\S+)+$");
-
-    private static final Pattern PLAIN = Pattern.compile("[\\p{L}\\p{N}_./:@%+=,-]+");
 
     private static final String NAME = "quorate";
 
@@ -101,7 +100,7 @@ final class OperatorCommands {
     }
 
     static String access(String endpoints, Optional<KvTls> tls) {
-        StringBuilder options = new StringBuilder(" --endpoints ").append(word(endpoints));
+        StringBuilder options = new StringBuilder(" --endpoints ").append(ShellWord.of(endpoints));
         tls.ifPresent(
                 files -> {
                     options.append(files.trust().isEmpty() ? " --tls" : "");
@@ -116,7 +115,7 @@ final class OperatorCommands {
     }
 
     private static void add(StringBuilder options, String name, Optional<Path> file) {
-        file.ifPresent(path -> options.append(name).append(word(path.toAbsolutePath())));
+        file.ifPresent(path -> options.append(name).append(ShellWord.of(path.toAbsolutePath())));
     }
 
     /**
@@ -124,7 +123,9 @@ final class OperatorCommands {
      * another directory.
      */
     static String program(String typed) {
-        return typed.contains("/") ? word(Path.of(typed).toAbsolutePath().normalize()) : typed;
+        return typed.contains("/")
+                ? ShellWord.of(Path.of(typed).toAbsolutePath().normalize())
+                : typed;
     }
 
     static Optional<Path> config(String javaCommand) {
@@ -146,27 +147,24 @@ final class OperatorCommands {
      * ID.
      */
     Optional<String> start(int node) {
-        return folder.map(path -> program + " up --dir " + word(path))
+        return folder.map(path -> program + " up --dir " + ShellWord.of(path))
                 .or(
                         () ->
                                 config.map(
                                         file ->
                                                 program
                                                         + " serve --config "
-                                                        + word(file)
+                                                        + ShellWord.of(file)
                                                         + " --node "
                                                         + node));
     }
 
     /** A client command, with the options that connect it to this cluster. */
     String of(String words) {
-        return program + " " + words + folder.map(path -> " --dir " + word(path)).orElse(access);
-    }
-
-    /** Quotes a word for a shell: addresses come from other nodes, and may contain anything. */
-    private static String word(Object word) {
-        String text = word.toString();
-        return PLAIN.matcher(text).matches() ? text : "'" + text.replace("'", "'\\''") + "'";
+        return program
+                + " "
+                + words
+                + folder.map(path -> " --dir " + ShellWord.of(path)).orElse(access);
     }
 
     /** The everyday commands for a healthy cluster. */

@@ -1,4 +1,4 @@
-package io.quorate.cli.command;
+package io.quorate.server.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

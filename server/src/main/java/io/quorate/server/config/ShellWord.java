@@ -1,4 +1,4 @@
-package io.quorate.cli.command;
+package io.quorate.server.config;
 
 import java.util.regex.Pattern;
 
