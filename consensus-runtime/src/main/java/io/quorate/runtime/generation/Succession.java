@@ -91,7 +91,9 @@ final class Succession implements GenerationMachine.Listener {
         this.retryNanos = lanes.nanoTime();
     }
 
-    /** Resumes from the stored chain after a restart. */
+    /**
+     * After a restart, reads the stored list of generations, and starts the engine to resume with.
+     */
     void start() {
         chain = GenerationChain.read(factory.stores()).orElse(chain);
         // After a rollback of the state, start an earlier engine: its log has the missing commands.
@@ -265,7 +267,7 @@ final class Succession implements GenerationMachine.Listener {
 
     private void onOpened(Generation next) {
         if (phase.isSwitching() || next.number() != active().generation().number() + 1) {
-            // This node has meanwhile joined with a peer's snapshot.
+            // This node has meanwhile entered a later generation from a peer's snapshot.
             return;
         }
         // Followers learn of Open with the next proposal, which is sooner than the next heartbeat.

@@ -16,8 +16,9 @@ import java.util.function.LongPredicate;
 final class Queries {
 
     /**
-     * The store positions for which the shared window is valid. Each phase of a restore installs a
-     * new instance, so a query can detect a concurrent restore by identity.
+     * The applied positions at which the in-memory window matches the store. Each phase of a
+     * restore replaces this object, so a query that sees another one afterwards knows that a
+     * restore overlapped it.
      */
     private static final class Validity {
         private final LongPredicate positions;

@@ -37,7 +37,8 @@ final class HttpToken {
     }
 
     /**
-     * The password. The name before the colon is ignored, since the token contains the user's name.
+     * The password of HTTP Basic credentials, which is the token. The name before the colon is
+     * ignored, since the token contains the user's name.
      */
     private static String password(String encoded) {
         try {
