@@ -1,6 +1,10 @@
 package io.quorate.server.clock;
 
+import static io.quorate.api.session.ClockReadings.WRONG_MILLIS;
+
 import io.quorate.api.NodeId;
+import io.quorate.api.session.ClockReadings;
+import io.quorate.api.session.GroupTime;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.lifecycle.NodeService;
@@ -19,9 +23,6 @@ import org.slf4j.LoggerFactory;
 @Singleton
 public final class Clocks implements NodeService, StatusPart {
     private static final Logger LOG = LoggerFactory.getLogger(Clocks.class);
-
-    /** A clock that is off by more than this is reported. */
-    static final long WRONG_MILLIS = 10_000;
 
     private static final long PERIOD_MILLIS = 5_000;
 

@@ -1,4 +1,4 @@
-package io.quorate.server.clock;
+package io.quorate.api.session;
 
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -12,7 +12,7 @@ import java.util.function.LongSupplier;
  * later of two times: the median of the nodes' clocks, and the last sampled group's time plus the
  * monotonic time elapsed since.
  */
-final class GroupTime implements LongSupplier {
+public final class GroupTime implements LongSupplier {
 
     private final ClockReadings readings;
     private final LongSupplier applied;
@@ -24,13 +24,13 @@ final class GroupTime implements LongSupplier {
      * @param applied returns the latest timestamp of any command that this node has applied; 0 if
      *     there is none
      */
-    GroupTime(ClockReadings readings, LongSupplier applied) {
+    public GroupTime(ClockReadings readings, LongSupplier applied) {
         this.readings = readings;
         this.applied = applied;
     }
 
     /** Reads the group's time. Called at intervals, so that a new leader continues from there. */
-    void sample() {
+    public void sample() {
         seen.accumulateAndGet(applied.getAsLong() - readings.monotonicMillis(), Math::max);
     }
 
@@ -38,7 +38,7 @@ final class GroupTime implements LongSupplier {
      * The group's time, advanced by the monotonic clock alone. Wall clocks count only if the group
      * has no time yet.
      */
-    long continued() {
+    public long continued() {
         return applied.getAsLong() == 0 ? getAsLong() : sinceSeen();
     }
 

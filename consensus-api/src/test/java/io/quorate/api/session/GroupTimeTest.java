@@ -1,4 +1,4 @@
-package io.quorate.server.clock;
+package io.quorate.api.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

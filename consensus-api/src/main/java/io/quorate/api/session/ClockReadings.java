@@ -1,4 +1,4 @@
-package io.quorate.server.clock;
+package io.quorate.api.session;
 
 import io.quorate.api.NodeId;
 import java.util.List;
@@ -14,7 +14,10 @@ import java.util.function.LongSupplier;
  *
  * <p>Thread-safe.
  */
-final class ClockReadings {
+public final class ClockReadings {
+
+    /** Two clocks disagree if they differ by more than this. */
+    public static final long WRONG_MILLIS = 10_000;
 
     private final LongSupplier wallMillis;
     private final LongSupplier nanoTime;
@@ -34,7 +37,7 @@ final class ClockReadings {
      * @param wallMillis this node's clock, in milliseconds since 1970
      * @param nanoTime the monotonic clock, as {@link System#nanoTime}
      */
-    ClockReadings(LongSupplier wallMillis, LongSupplier nanoTime) {
+    public ClockReadings(LongSupplier wallMillis, LongSupplier nanoTime) {
         this.wallMillis = wallMillis;
         this.nanoTime = nanoTime;
         this.ownMillis = wallMillis.getAsLong() - monotonicMillis();
@@ -45,16 +48,16 @@ final class ClockReadings {
     }
 
     /** The present time of this node's clock. */
-    long ownMillis() {
+    public long ownMillis() {
         return wallMillis.getAsLong();
     }
 
-    synchronized void record(NodeId from, long millis) {
+    public synchronized void record(NodeId from, long millis) {
         offsets.put(from, millis - monotonicMillis());
         sorted = offsets.values().stream().sorted().toList();
     }
 
-    boolean knowsOthers() {
+    public boolean knowsOthers() {
         return !sorted.isEmpty();
     }
 
@@ -69,8 +72,7 @@ final class ClockReadings {
 
     private boolean isConfirmed() {
         List<Long> others = sorted;
-        return others.size() == 1
-                && Math.abs(others.get(0) - currentOffset()) <= Clocks.WRONG_MILLIS;
+        return others.size() == 1 && Math.abs(others.get(0) - currentOffset()) <= WRONG_MILLIS;
     }
 
     /** This node's current wall clock, as an offset from the monotonic clock. */
@@ -82,7 +84,7 @@ final class ClockReadings {
      * How far this node's clock is ahead of the median; negative if it is behind. Empty as long as
      * fewer than three clocks are known: of two clocks, either may be wrong.
      */
-    OptionalLong aheadMillis() {
+    public OptionalLong aheadMillis() {
         if (sorted.size() < 2) {
             return OptionalLong.empty();
         }
