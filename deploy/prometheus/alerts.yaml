@@ -115,3 +115,42 @@ groups:
           severity: warning
         annotations:
           summary: "the clock of {{ $labels.instance }} is {{ $value }} s away from those of most nodes"
+      - alert: QuorateCertificateExpires
+        expr: quorate_concerns{kind="certificate-expiry"} > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "a certificate of {{ $labels.instance }} has expired, or will within 30 days"
+          remedy: "renew the certificate that 'quorate status' names"
+      - alert: QuorateNoRoomForSnapshot
+        expr: quorate_concerns{kind="snapshot-room"} > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "the disk of {{ $labels.instance }} has no room for a snapshot, so its log keeps growing"
+          remedy: "free as much space as 'quorate status' names"
+      - alert: QuorateMemberStaysBehind
+        expr: quorate_concerns{kind="member-behind"} > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "a member stays behind its leader {{ $labels.instance }}"
+          remedy: "check the disk, CPU and link of the member that 'quorate status' names"
+      - alert: QuorateClusterTimeWrong
+        expr: quorate_concerns{kind="cluster-time"} > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "the cluster's time differs from the clock of {{ $labels.instance }}"
+          remedy: "check the clocks, then run the command that 'quorate status' names"
+      - alert: QuorateNeedsAttention
+        expr: quorate_concerns{kind!~"certificate-expiry|snapshot-room|member-behind|cluster-time"} > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} reports a concern of the kind {{ $labels.kind }}"
+          remedy: "'quorate status' names the problem and the command that helps"

@@ -407,6 +407,17 @@ struct ProgramStatus {
   3: string jar
 }
 
+struct ConcernStatus {
+  // A stable name, such as certificate-expiry. Newer nodes may send new ones.
+  1: string kind
+  // What is wrong.
+  2: string problem
+  // What to do about it.
+  3: string remedy
+  // The command line that helps, without the options that select the cluster; empty if none does.
+  4: string command
+}
+
 struct StatusReply {
   1: i32 node
   2: string cluster
@@ -478,6 +489,8 @@ struct StatusReply {
   51: list<FrontEndStatus> front_ends
   // Why a program in use cannot be called, as far as the node knows; empty if all can.
   70: string program_problem
+  // The lasting problems that this node knows of, and that need a person.
+  71: list<ConcernStatus> concerns
 }
 
 struct SetFaultRequest {

@@ -70,20 +70,27 @@ final class StatusText {
             }
         }
         if (clusters.size() == 1) {
+            nodes.verdict().concerns().stream()
+                    .map(concern -> concern.advice(endpoints.again()))
+                    .distinct()
+                    .forEach(line -> out.println(TypedName.in(line)));
             advice(nodes, endpoints.target()::canRestart, endpoints.again())
                     .ifPresent(line -> out.println(TypedName.in(line)));
         }
     }
 
     /**
-     * Suggests the next command to run; empty if the cluster is healthy.
+     * Suggests the next command to run; empty if the cluster is healthy, or has only concerns,
+     * which have their own advice.
      *
      * @param canRestart whether {@code quorate up} can restart a node
      * @param again the options that select the cluster
      */
     static Optional<String> advice(NodeReplies nodes, IntPredicate canRestart, String again) {
         ClusterVerdict verdict = nodes.verdict();
-        if (verdict.state() == ClusterVerdict.State.HEALTHY) {
+        boolean allUp = verdict.nodes().stream().allMatch(node -> node.condition().isUp());
+        boolean isAdvised = verdict.state().serves() && allUp && !verdict.concerns().isEmpty();
+        if (verdict.state() == ClusterVerdict.State.HEALTHY || isAdvised) {
             return Optional.empty();
         }
         boolean upHelps =

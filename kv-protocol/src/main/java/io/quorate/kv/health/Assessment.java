@@ -52,12 +52,13 @@ final class Assessment {
                         OptionalLong.empty(),
                         runs ? NodeRole.STANDALONE.word() : "",
                         0,
-                        only.getProgramProblem());
+                        only.getProgramProblem(),
+                        Concern.allOf(only));
         if (!runs) {
             return new ClusterVerdict(State.NO_QUORUM, 0, List.of(node), OptionalInt.empty());
         }
         return new ClusterVerdict(
-                only.getDiskFull() ? State.READ_ONLY : State.HEALTHY,
+                servingState(List.of(node)),
                 only.getNode(),
                 List.of(node),
                 only.getDiskFull() ? OptionalInt.empty() : OptionalInt.of(0));
@@ -98,14 +99,7 @@ final class Assessment {
         if (withFreeSpace <= voters(nodes, node -> true).size() / 2) {
             return State.READ_ONLY;
         }
-        boolean complete =
-                nodes.stream()
-                        .allMatch(
-                                node ->
-                                        node.condition().isUp()
-                                                && !node.diskFull()
-                                                && node.programProblem().isEmpty());
-        return complete ? State.HEALTHY : State.DEGRADED;
+        return nodes.stream().allMatch(NodeVerdict::isHealthy) ? State.HEALTHY : State.DEGRADED;
     }
 
     private static List<NodeId> voters(List<NodeVerdict> nodes, Predicate<NodeVerdict> which) {

@@ -21,9 +21,9 @@ public record ClusterVerdict(
 
     /** The states of a cluster, as its clients experience them. */
     public enum State {
-        /** All members are up. */
+        /** All members are up, and nothing needs a person. */
         HEALTHY("healthy"),
-        /** The cluster serves clients, but some members are down or impaired. */
+        /** The cluster serves clients, but a member is down, or something needs a person. */
         DEGRADED("degraded"),
         /** Too many disks are full: the cluster serves reads and refuses writes. */
         READ_ONLY("read-only"),
@@ -68,6 +68,11 @@ public record ClusterVerdict(
      */
     public static ClusterVerdict of(Collection<StatusReply> replies, Instant now) {
         return new Assessment(new Replies(replies), now).verdict();
+    }
+
+    /** The concerns of all members. One that several members report is listed once. */
+    public List<Concern> concerns() {
+        return nodes.stream().flatMap(node -> node.concerns().stream()).distinct().toList();
     }
 
     /**

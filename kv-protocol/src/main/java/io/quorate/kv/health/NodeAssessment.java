@@ -6,6 +6,7 @@ import io.quorate.kv.v1.MemberStatus;
 import io.quorate.kv.v1.StatusReply;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -50,7 +51,8 @@ final class NodeAssessment {
                 own.filter(reply -> condition == Condition.UP).map(NodeAssessment::role).orElse(""),
                 own.map(reply -> reply.getClockAheadMillis() - reply.getClockBehindMillis())
                         .orElse(0L),
-                own.map(StatusReply::getProgramProblem).orElse(""));
+                own.map(StatusReply::getProgramProblem).orElse(""),
+                own.map(Concern::allOf).orElse(List.of()));
     }
 
     private static String role(StatusReply reply) {

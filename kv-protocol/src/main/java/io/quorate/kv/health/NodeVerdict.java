@@ -1,6 +1,7 @@
 package io.quorate.kv.health;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -21,6 +22,7 @@ import java.util.OptionalLong;
  * @param clockAheadMillis how far its clock is ahead of most other clocks, negative if it is
  *     behind; 0 if the offset is within tolerance
  * @param programProblem its report about a missing program; empty if there is none
+ * @param concerns the problems that it reports as needing a person; they may be about other nodes
  */
 public record NodeVerdict(
         int node,
@@ -32,7 +34,47 @@ public record NodeVerdict(
         OptionalLong sinceContactMillis,
         String role,
         long clockAheadMillis,
-        String programProblem) {
+        String programProblem,
+        List<Concern> concerns) {
+
+    public NodeVerdict {
+        concerns = List.copyOf(concerns);
+    }
+
+    /** The condition of a member that reports no concerns. */
+    public NodeVerdict(
+            int node,
+            boolean votes,
+            Condition condition,
+            Optional<Instant> since,
+            boolean diskFull,
+            OptionalLong lag,
+            OptionalLong sinceContactMillis,
+            String role,
+            long clockAheadMillis,
+            String programProblem) {
+        this(
+                node,
+                votes,
+                condition,
+                since,
+                diskFull,
+                lag,
+                sinceContactMillis,
+                role,
+                clockAheadMillis,
+                programProblem,
+                List.of());
+    }
+
+    /** Whether the member is up, and reports nothing that needs a person. */
+    public boolean isHealthy() {
+        return condition.isUp()
+                && !diskFull
+                && clockAheadMillis == 0
+                && programProblem.isEmpty()
+                && concerns.isEmpty();
+    }
 
     /** Returns a copy with another value of {@link #since}. */
     public NodeVerdict lostAt(Instant time) {
@@ -46,7 +88,8 @@ public record NodeVerdict(
                 sinceContactMillis,
                 role,
                 clockAheadMillis,
-                programProblem);
+                programProblem,
+                concerns);
     }
 
     /** Whether a node takes part in its cluster. */

@@ -20,6 +20,7 @@ final class VerdictText {
         List<String> reasons = new ArrayList<>();
         reasons.add(summary());
         verdict.nodes().forEach(node -> add(reasons, node));
+        verdict.concerns().stream().map(Concern::problem).distinct().forEach(reasons::add);
         verdict.bearableLosses()
                 .ifPresent(losses -> reasons.add(losses(losses, verdict.nodes().size())));
         reasons.removeIf(String::isEmpty);

@@ -25,6 +25,44 @@ class ClusterVerdictTest {
                 .isEqualTo("healthy: 2 of 2 nodes; one more loss stops it");
     }
 
+    private static StatusReply.Builder concerned(StatusReply.Builder reply) {
+        reply.addConcernsBuilder()
+                .setKind("late")
+                .setProblem("it is late")
+                .setRemedy("hurry")
+                .setCommand("quorate cluster hurry");
+        return reply;
+    }
+
+    @Test
+    void concernOfAnyMemberDegradesAClusterThatStillServes() {
+        FakeCluster cluster = new FakeCluster(3, 1).with(4, ClusterVerdictTest::concerned);
+        assertThat(cluster.text())
+                .isEqualTo("degraded: 4 of 4 nodes; it is late; the cluster survives 1 more loss");
+        assertThat(cluster.verdict().state().serves()).isTrue();
+    }
+
+    @Test
+    void concernOfSeveralMembersIsListedOnce() {
+        assertThat(three().withAll(ClusterVerdictTest::concerned).verdict().concerns())
+                .extracting(concern -> concern.advice(" --dir d"))
+                .containsExactly("hurry: quorate cluster hurry --dir d");
+    }
+
+    @Test
+    void concernDegradesAStandaloneNode() {
+        FakeCluster alone =
+                new FakeCluster(1, 0).with(1, reply -> concerned(reply).setMode("standalone"));
+        assertThat(alone.text()).isEqualTo("degraded: 1 of 1 node; it is late");
+    }
+
+    @Test
+    void onlyCommandsThatConnectGetTheOptionsOfTheCluster() {
+        assertThat(new Concern("k", "p", "look", "df -h /data").advice(" --dir d"))
+                .isEqualTo("look: df -h /data");
+        assertThat(new Concern("k", "p", "look", "").advice(" --dir d")).isEqualTo("look");
+    }
+
     @Test
     void nodeThatIsDownIsNamedWithTheTimeOfItsLoss() {
         assertThat(three().lost(3, HOUR).text())
@@ -226,9 +264,10 @@ class ClusterVerdictTest {
     @Test
     void wrongClocksAreNamed() {
         assertThat(three().with(2, reply -> reply.setClockAheadMillis(59_990)).text())
-                .isEqualTo("healthy: 3 of 3 nodes; the clock of node 2 is 60 s ahead");
+                .isEqualTo(
+                        "degraded: 3 of 3 nodes; the clock of node 2 is 60 s ahead; the cluster survives 1 more loss");
         assertThat(three().with(3, reply -> reply.setClockBehindMillis(20_000)).text())
-                .endsWith("the clock of node 3 is 20 s behind");
+                .contains("; the clock of node 3 is 20 s behind;");
     }
 
     @Test

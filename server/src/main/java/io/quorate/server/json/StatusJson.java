@@ -1,6 +1,7 @@
 package io.quorate.server.json;
 
 import io.quorate.api.Bytes;
+import io.quorate.kv.health.Concern;
 import io.quorate.kv.v1.FrontEndStatus;
 import io.quorate.kv.v1.LinkStatus;
 import io.quorate.kv.v1.MemberStatus;
@@ -76,12 +77,25 @@ public final class StatusJson {
                                 "programs",
                                 reply.getProgramsList().stream().map(StatusJson::program).toList())
                         .put("programProblem", reply.getProgramProblem())
+                        .put("concerns", concerns(Concern.allOf(reply)))
                         .put("counters", counters(reply));
         if (!reply.getDigest().isEmpty()) {
             object.put("digest", Bytes.copyOf(reply.getDigest().toByteArray()).toHex())
                     .put("digestPosition", reply.getDigestPosition());
         }
         return object;
+    }
+
+    static List<Json> concerns(List<Concern> concerns) {
+        return concerns.stream().map(StatusJson::concern).toList();
+    }
+
+    private static Json concern(Concern concern) {
+        return new Json()
+                .put("kind", concern.kind())
+                .put("problem", concern.problem())
+                .put("remedy", concern.remedy())
+                .put("command", concern.command());
     }
 
     private static Json frontEnd(FrontEndStatus frontEnd) {

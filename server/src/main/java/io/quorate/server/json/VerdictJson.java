@@ -28,7 +28,8 @@ public final class VerdictJson {
                 .put("serves", verdict.state().serves())
                 .put("leader", verdict.leader())
                 .put("bearableLosses", losses.isPresent() ? losses.getAsInt() : null)
-                .put("reasons", verdict.reasons(time));
+                .put("reasons", verdict.reasons(time))
+                .put("concerns", StatusJson.concerns(verdict.concerns()));
     }
 
     /** The verdict on each member. */

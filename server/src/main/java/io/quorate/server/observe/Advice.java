@@ -2,6 +2,7 @@ package io.quorate.server.observe;
 
 import io.quorate.kv.health.ClusterVerdict;
 import io.quorate.kv.health.ClusterVerdict.State;
+import io.quorate.kv.health.Concern;
 import io.quorate.kv.health.NodeVerdict;
 import io.quorate.kv.health.NodeVerdict.Condition;
 import io.quorate.kv.v1.LinkStatus;
@@ -56,6 +57,7 @@ final class Advice {
         }
         addStarts(lost);
         verdict.nodes().forEach(this::add);
+        verdict.concerns().forEach(this::add);
         if (verdict.state() == State.NO_QUORUM && verdict.nodes().size() > 1) {
             advice.put(
                     "If the others are lost for good, save what this node has, for a new cluster:",
@@ -115,8 +117,17 @@ final class Advice {
         }
     }
 
+    private void add(Concern concern) {
+        String text = capitalized(concern.problem()) + ". " + capitalized(concern.remedy());
+        advice.put(text + (concern.command().isEmpty() ? "." : ":"), commands.of(concern));
+    }
+
+    private static String capitalized(String text) {
+        return text.isEmpty() ? text : Character.toUpperCase(text.charAt(0)) + text.substring(1);
+    }
+
     private static String sentence(String name, String what) {
-        return "N" + name.substring(1) + ": " + what;
+        return capitalized(name) + ": " + what;
     }
 
     private String explanation(int node) {

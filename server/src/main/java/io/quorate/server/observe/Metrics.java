@@ -17,6 +17,8 @@ import io.quorate.kv.v1.FrontEndStatus;
 import io.quorate.kv.v1.LinkStatus;
 import io.quorate.kv.v1.MemberStatus;
 import io.quorate.kv.v1.StatusReply;
+import io.quorate.server.status.ConcernKind;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -56,6 +58,7 @@ final class Metrics implements AutoCloseable {
         bindProcess();
         bindNode();
         bindStore();
+        Arrays.stream(ConcernKind.values()).map(ConcernKind::word).forEach(this::bindConcern);
         status.getFrontEndsList().forEach(frontEnd -> bindFrontEnd(frontEnd.getProtocol()));
         gauge(
                 "clock.ahead.seconds",
@@ -166,6 +169,17 @@ final class Metrics implements AutoCloseable {
 
     private void node(String name, String description, ToDoubleFunction<StatusReply> value) {
         gauge(name, description, Tags.empty(), () -> value.applyAsDouble(status));
+    }
+
+    private void bindConcern(String kind) {
+        gauge(
+                "concerns",
+                "The problems of this kind that need a person; /status has the remedies.",
+                Tags.of("kind", kind),
+                () ->
+                        status.getConcernsList().stream()
+                                .filter(each -> each.getKind().equals(kind))
+                                .count());
     }
 
     private void bindStore() {

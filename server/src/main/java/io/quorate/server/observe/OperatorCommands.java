@@ -1,6 +1,7 @@
 package io.quorate.server.observe;
 
 import io.quorate.kv.health.ClusterVerdict;
+import io.quorate.kv.health.Concern;
 import io.quorate.kv.health.NodeVerdict;
 import io.quorate.kv.health.NodeVerdict.Condition;
 import io.quorate.kv.protocol.KvTls;
@@ -165,6 +166,16 @@ final class OperatorCommands {
                 + " "
                 + words
                 + folder.map(path -> " --dir " + ShellWord.of(path)).orElse(access);
+    }
+
+    /** The command that helps with a concern; empty if none does. */
+    String of(Concern concern) {
+        String command = concern.command();
+        if (!command.startsWith(NAME + " ")) {
+            return command;
+        }
+        String words = command.substring(NAME.length() + 1);
+        return concern.hasClientCommand() ? of(words) : program + " " + words;
     }
 
     /** The everyday commands for a healthy cluster. */

@@ -1,5 +1,6 @@
 package io.quorate.server.status;
 
+import io.quorate.kv.health.Concern;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.Version;
@@ -27,6 +28,9 @@ public final class NodeStatus {
                         .setStore(config.store())
                         .setVersion(Version.TEXT);
         parts.forEach(part -> part.addTo(status));
+        if (status.getConcernsCount() > 0) {
+            Concern.allOf(status.build()).forEach(each -> StatusPart.explain(status, each.text()));
+        }
         return status;
     }
 }

@@ -11,6 +11,29 @@ public interface StatusPart {
     /** Any thread may call it. It must not block. */
     void addTo(StatusReply.Builder status);
 
+    /**
+     * Reports a lasting problem that needs a person. For as long as a part reports it, it appears
+     * in the verdict, on the page, in the log and in the metrics. The node stays ready.
+     *
+     * @param problem what is wrong, as a clause that names the node. Each change of it is logged,
+     *     so it should give a date instead of a countdown.
+     * @param remedy what to do about it, as an imperative clause
+     * @param command the command line that helps, without the options that select the cluster;
+     *     empty if none does
+     */
+    static void concern(
+            StatusReply.Builder status,
+            ConcernKind kind,
+            String problem,
+            String remedy,
+            String command) {
+        status.addConcernsBuilder()
+                .setKind(kind.word())
+                .setProblem(problem)
+                .setRemedy(remedy)
+                .setCommand(command);
+    }
+
     /** Appends a clause to the explanation of a status. */
     static void explain(StatusReply.Builder status, String clause) {
         status.setExplanation(status.getExplanation() + "; " + clause);

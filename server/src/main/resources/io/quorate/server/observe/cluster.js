@@ -99,7 +99,8 @@ export function showNodes(cluster) {
 
 function card(member, node, cluster) {
   const answers = node.role !== undefined;
-  const tone = member.condition === "up" ? member.diskFull || member.clockAheadMillis !== 0 ? "warn" : "good"
+  const needsPerson = member.diskFull || member.clockAheadMillis !== 0 || node.concerns?.length > 0;
+  const tone = member.condition === "up" ? needsPerson ? "warn" : "good"
     : ["down", "stopped"].includes(member.condition) ? "bad" : "warn";
   const leads = member.node === cluster.verdict.leader && node.mode !== "standalone";
   const figures = [["address", node.endpoint || "unknown"],

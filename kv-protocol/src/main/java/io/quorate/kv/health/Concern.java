@@ -1,0 +1,54 @@
+package io.quorate.kv.health;
+
+import io.quorate.kv.v1.StatusReply;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * A lasting problem that needs a person. A cluster with a concern may serve its clients, but it is
+ * not healthy.
+ *
+ * @param kind a stable name, such as {@code certificate-expiry}
+ * @param problem what is wrong, as a clause that names the node
+ * @param remedy what to do about it, as an imperative clause
+ * @param command the command line that helps, without the options that select the cluster; empty if
+ *     none does
+ */
+public record Concern(String kind, String problem, String remedy, String command) {
+
+    private static final Pattern CLIENT_COMMAND = Pattern.compile("quorate (cluster|kv|status)\\b");
+
+    /** The concerns that a node reports in its status. */
+    public static List<Concern> allOf(StatusReply status) {
+        return status.getConcernsList().stream()
+                .map(
+                        each ->
+                                new Concern(
+                                        each.getKind(),
+                                        each.getProblem(),
+                                        each.getRemedy(),
+                                        each.getCommand()))
+                .toList();
+    }
+
+    /** Whether the command connects to the cluster, and so needs the options that select it. */
+    public boolean hasClientCommand() {
+        return CLIENT_COMMAND.matcher(command).lookingAt();
+    }
+
+    /**
+     * The remedy, followed by its command.
+     *
+     * @param options the options that select the cluster, with a space before each
+     */
+    public String advice(String options) {
+        return command.isEmpty()
+                ? remedy
+                : remedy + ": " + command + (hasClientCommand() ? options : "");
+    }
+
+    /** The problem, the remedy and the command in one line. */
+    public String text() {
+        return problem + "; " + advice("");
+    }
+}

@@ -1,0 +1,75 @@
+package io.quorate.server.observe;
+
+import io.quorate.kv.health.Concern;
+import io.quorate.server.lifecycle.NodeService;
+import io.quorate.server.status.NodeStatus;
+import io.quorate.server.thread.Scheduler;
+import jakarta.inject.Singleton;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Logs each concern in this node's status when it begins, changes and ends. */
+@Singleton
+final class ConcernLog implements NodeService {
+    private static final Logger LOG = LoggerFactory.getLogger(ConcernLog.class);
+
+    private static final long PERIOD_MILLIS = 2_000;
+
+    /** The least time between two warnings of one kind, for problems whose figures change. */
+    private static final long REPEAT_NANOS_MIN = TimeUnit.MINUTES.toNanos(1);
+
+    private record Logged(List<Concern> concerns, long atNanos) {}
+
+    private final NodeStatus status;
+    private final Scheduler scheduler;
+
+    /** The last warnings, by kind. Only the scheduler's thread for blocking tasks uses it. */
+    private final Map<String, Logged> logged = new HashMap<>();
+
+    ConcernLog(NodeStatus status, Scheduler scheduler) {
+        this.status = status;
+        this.scheduler = scheduler;
+    }
+
+    @Override
+    public Phase phase() {
+        return Phase.PAGES;
+    }
+
+    @Override
+    public void start() {
+        scheduler.everyBlocking(PERIOD_MILLIS, this::logChanges);
+    }
+
+    private void logChanges() {
+        Map<String, List<Concern>> present =
+                Concern.allOf(status.get().build()).stream()
+                        .collect(Collectors.groupingBy(Concern::kind));
+        logged.forEach(
+                (kind, last) -> {
+                    if (!present.containsKey(kind)) {
+                        last.concerns()
+                                .forEach(
+                                        each -> LOG.info("no longer reported: {}", each.problem()));
+                    }
+                });
+        logged.keySet().retainAll(present.keySet());
+        present.forEach(this::warnIfNew);
+    }
+
+    private void warnIfNew(String kind, List<Concern> concerns) {
+        long now = scheduler.nanoTime();
+        Logged last = logged.get(kind);
+        if (last == null
+                || (!last.concerns().equals(concerns)
+                        && now - last.atNanos() >= REPEAT_NANOS_MIN)) {
+            concerns.forEach(each -> LOG.warn("{}", each.text()));
+            logged.put(kind, new Logged(concerns, now));
+        }
+    }
+}

@@ -1,0 +1,26 @@
+package io.quorate.server.status;
+
+import java.util.Locale;
+
+/** The kinds of lasting problems that need a person. Alert rules rely on their names. */
+public enum ConcernKind {
+    /** A certificate in use has expired, or will soon. */
+    CERTIFICATE_EXPIRY,
+    /** Changed TLS files cannot be used, so the node keeps the previous ones. */
+    TLS_FILES,
+    /** The changed users file cannot be used, so the node keeps the previous users. */
+    USERS_FILE,
+    /** The disk has no room for the next snapshot. */
+    SNAPSHOT_ROOM,
+    /** The node's last attempt to take a snapshot has failed. */
+    SNAPSHOT_FAILURE,
+    /** A member is in contact with the leader, but stays behind it. */
+    MEMBER_BEHIND,
+    /** The cluster's time differs from the clocks of its nodes. */
+    CLUSTER_TIME;
+
+    /** The name in the status and the metrics, such as {@code certificate-expiry}. */
+    public String word() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}
