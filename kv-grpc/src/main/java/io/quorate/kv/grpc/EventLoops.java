@@ -3,13 +3,12 @@ package io.quorate.kv.grpc;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.epoll.Epoll;
-import io.netty.channel.epoll.EpollIoHandler;
+import io.netty.channel.epoll.EpollEventLoopGroup;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.epoll.EpollSocketChannel;
-import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -47,11 +46,13 @@ final class EventLoops {
         }
     }
 
+    // Netty 4.1, which an application may bring, lacks the replacement.
+    @SuppressWarnings("deprecation")
     static EventLoopGroup create(String name, int count) {
-        return new MultiThreadIoEventLoopGroup(
-                count,
-                new DefaultThreadFactory(name, true),
-                EPOLL ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
+        DefaultThreadFactory daemons = new DefaultThreadFactory(name, true);
+        return EPOLL
+                ? new EpollEventLoopGroup(count, daemons)
+                : new NioEventLoopGroup(count, daemons);
     }
 
     /** Stops event loops as soon as their closing connections leave them idle. */

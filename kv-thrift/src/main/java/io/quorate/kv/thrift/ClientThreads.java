@@ -2,8 +2,6 @@ package io.quorate.kv.thrift;
 
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -19,11 +17,7 @@ final class ClientThreads {
 
     /** The threads, for as long as at least one connection is open. */
     static final class Running {
-        private final EventLoopGroup group =
-                new MultiThreadIoEventLoopGroup(
-                        1,
-                        new DefaultThreadFactory("kv-client-thrift", true),
-                        NioIoHandler.newFactory());
+        private final EventLoopGroup group = EventLoops.create("kv-client-thrift", 1);
         private final ExecutorService pool =
                 Executors.newCachedThreadPool(
                         new DefaultThreadFactory("kv-client-thrift-resolver", true));

@@ -6,14 +6,11 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.flow.FlowControlHandler;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.IdleStateHandler;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import io.quorate.api.HostPort;
 import io.quorate.kv.protocol.FrontEndContext;
 import io.quorate.kv.protocol.FrontEndLimits;
@@ -68,10 +65,8 @@ final class ThriftFrontEnd implements KvFrontEnd {
                         .map(files -> files.serverEngines(context.certificates()))
                         .orElse(null);
         this.threads =
-                new MultiThreadIoEventLoopGroup(
-                        Math.max(2, Runtime.getRuntime().availableProcessors()),
-                        new DefaultThreadFactory("kv-thrift", true),
-                        NioIoHandler.newFactory());
+                EventLoops.create(
+                        "kv-thrift", Math.max(2, Runtime.getRuntime().availableProcessors()));
         this.server = listen();
     }
 

@@ -3,14 +3,12 @@ package io.quorate.transport.grpc;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.IoHandlerFactory;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.epoll.Epoll;
-import io.netty.channel.epoll.EpollIoHandler;
+import io.netty.channel.epoll.EpollEventLoopGroup;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.epoll.EpollSocketChannel;
-import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -44,9 +42,8 @@ final class GrpcThreads {
 
     GrpcThreads(LocalNode local) {
         String name = "grpc-" + local.handshake().node();
-        IoHandlerFactory io = EPOLL ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
-        messages = new MultiThreadIoEventLoopGroup(1, daemons(name + "-messages"), io);
-        bulk = new MultiThreadIoEventLoopGroup(1, daemons(name + "-bulk"), io);
+        messages = eventLoop(name + "-messages");
+        bulk = eventLoop(name + "-bulk");
         loops = List.of(messages, bulk);
         blocking = new TransportThreads("grpc", local);
         workers = blocking.pool("worker", 0, WORKERS_MAX, new SynchronousQueue<>());
@@ -54,8 +51,11 @@ final class GrpcThreads {
         workers.setRejectedExecutionHandler(new ThreadPoolExecutor.CallerRunsPolicy());
     }
 
-    private static ThreadFactory daemons(String name) {
-        return new DefaultThreadFactory(name, true);
+    // Netty 4.1, which an application may bring, lacks the replacement.
+    @SuppressWarnings("deprecation")
+    private static EventLoopGroup eventLoop(String name) {
+        ThreadFactory daemons = new DefaultThreadFactory(name, true);
+        return EPOLL ? new EpollEventLoopGroup(1, daemons) : new NioEventLoopGroup(1, daemons);
     }
 
     static Class<? extends ServerChannel> serverChannelType() {

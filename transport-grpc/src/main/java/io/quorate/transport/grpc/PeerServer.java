@@ -46,6 +46,11 @@ final class PeerServer {
 
     private static final int RESETS_SECONDS = 30;
 
+    // Netty 4.1, which an application may bring, lacks the replacement.
+    @SuppressWarnings("deprecation")
+    private static final ChannelOption<RecvByteBufAllocator> READ_BUFFERS =
+            ChannelOption.RCVBUF_ALLOCATOR;
+
     private final GrpcContext context;
     private final HostPort address;
     private final Server server;
@@ -78,7 +83,7 @@ final class PeerServer {
                         .workerEventLoopGroup(context.threads().server())
                         .channelType(GrpcThreads.serverChannelType())
                         .withOption(ChannelOption.SO_REUSEADDR, true)
-                        .withChildOption(ChannelOption.RECVBUF_ALLOCATOR, reads())
+                        .withChildOption(READ_BUFFERS, reads())
                         .directExecutor()
                         .callExecutor(new Executors(context.threads().workers()))
                         .maxInboundMessageSize(Wire.batchBytesMax(context.node().limits()))
