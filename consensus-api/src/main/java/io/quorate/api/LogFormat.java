@@ -40,6 +40,16 @@ public interface LogFormat {
     List<Bytes> compact(List<Bytes> outlines, Optional<SnapshotInfo> snapshot);
 
     /**
+     * The log of a node that has nothing but a peer's snapshot, and that must ignore all leaders of
+     * epochs before {@code epoch}. Empty if this engine cannot start that way.
+     *
+     * @param epoch the {@link EngineStatus#epoch} of the leader that took the snapshot
+     */
+    default List<Bytes> startingAt(SnapshotInfo snapshot, long epoch) {
+        return List.of();
+    }
+
+    /**
      * All memberships in a log and its snapshot, decided or not, in any order. A repair contacts
      * their members, and the members that the node was started with.
      */

@@ -6,6 +6,7 @@ import io.quorate.api.StateSnapshot;
 import io.quorate.kv.protocol.KvSink;
 import io.quorate.kv.protocol.KvStream;
 import io.quorate.kv.v1.StateReply;
+import io.quorate.kv.v1.StateRequest;
 import io.quorate.server.kv.Failures;
 import io.quorate.server.kv.ReplicatedDatabase;
 import io.quorate.server.lifecycle.NodeService;
@@ -52,6 +53,11 @@ public final class StateSender implements NodeService {
 
     StateSender(ReplicatedDatabase database) {
         this.database = database;
+    }
+
+    /** Sends the state that another node requests. */
+    public KvStream sendState(StateRequest request, KvSink<StateReply> sink, Failures failures) {
+        return sendState(sink, failures);
     }
 
     /** Sends the present state to a node that is being rebuilt. */
