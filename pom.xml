@@ -77,35 +77,37 @@
 
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
-    <bouncycastle.version>1.83</bouncycastle.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <!-- The newest that a library asks for. -->
     <errorprone.annotations.version>2.52.0</errorprone.annotations.version>
     <errorprone.version>2.42.0</errorprone.version>
     <googlejavaformat.version>1.28.0</googlejavaformat.version>
     <grpc.version>1.85.1</grpc.version>
-    <gson.version>2.14.0</gson.version>
+    <gson.version>2.15.0</gson.version>
     <guava.version>33.8.0-jre</guava.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jedis.version>8.0.2</jedis.version>
-    <jline.version>3.30.16</jline.version>
+    <jline.version>3.30.17</jline.version>
     <jmh.version>1.37</jmh.version>
     <jqwik.version>1.9.3</jqwik.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <junit.version>5.14.4</junit.version>
+    <junit.version>5.14.5</junit.version>
     <lettuce.version>7.9.0.RELEASE</lettuce.version>
-    <logback.version>1.5.38</logback.version>
-    <micrometer.version>1.17.2</micrometer.version>
-    <micronaut.version>4.10.26</micronaut.version>
-    <netty.version>4.2.18.Final</netty.version>
+    <logback.version>1.6.8</logback.version>
+    <micrometer.version>1.18.0</micrometer.version>
+    <micronaut.version>4.10.37</micronaut.version>
+    <netty.version>4.2.21.Final</netty.version>
     <nullaway.version>0.14.3</nullaway.version>
     <picocli.version>4.7.7</picocli.version>
     <snakeyaml.version>2.10</snakeyaml.version>
-    <protobuf.version>4.36.2</protobuf.version>
+    <!-- The compiler. Its code refuses an older protobuf-java, and applications may choose one. -->
+    <protobuf.version>4.34.0</protobuf.version>
+    <protobuf-java.version>4.36.2</protobuf-java.version>
     <rocksdb.version>11.8.1</rocksdb.version>
     <slf4j.version>2.0.20</slf4j.version>
     <thrift.version>0.25.0</thrift.version>
     <tomlj.version>2.2.0</tomlj.version>
-    <zstd.version>1.5.7-28</zstd.version>
+    <zstd.version>1.6.0-1</zstd.version>
 
     <!-- Filled by the profile that knows what runs on the present JDK. -->
     <errorprone.main/>
@@ -258,7 +260,7 @@
       <dependency>
         <groupId>com.google.protobuf</groupId>
         <artifactId>protobuf-bom</artifactId>
-        <version>${protobuf.version}</version>
+        <version>${protobuf-java.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -678,6 +680,7 @@
                 <dependency>org.junit.jupiter:junit-jupiter</dependency>
                 <dependency>net.jqwik:jqwik</dependency>
                 <dependency>io.quorate:kv-client</dependency>
+                <dependency>io.netty:netty-transport-native-unix-common</dependency>
                 <dependency>org.assertj:assertj-core</dependency>
               </ignoredUnusedDeclaredDependencies>
               <!-- A module may need them at run time although only its tests name them. -->
@@ -689,6 +692,8 @@
               <ignoredUsedUndeclaredDependencies>
                 <!-- Tests get it with the test kit. -->
                 <dependency>io.quorate:simulator</dependency>
+                <!-- Netty 4.1 has another name for it; netty-handler brings the right one. -->
+                <dependency>io.netty:netty-codec-base</dependency>
                 <dependency>org.junit.jupiter:junit-jupiter-api</dependency>
                 <dependency>org.junit.jupiter:junit-jupiter-params</dependency>
                 <dependency>org.junit.platform:*</dependency>
