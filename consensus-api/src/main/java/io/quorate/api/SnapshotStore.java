@@ -1,5 +1,6 @@
 package io.quorate.api;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -85,6 +86,28 @@ public interface SnapshotStore {
      * @throws IOException if it cannot be opened, or the snapshot no longer exists
      */
     InputStream open(SnapshotInfo info) throws IOException;
+
+    /**
+     * Keeps the current snapshot readable until the result is closed, even if a newer one replaces
+     * it. This default keeps nothing, so its reads fail after a replacement.
+     *
+     * @param info as {@link #transferable} has returned it
+     * @throws IOException if the snapshot no longer exists
+     */
+    default Held hold(SnapshotInfo info) throws IOException {
+        return (offset, bytesMax) -> read(info, offset, bytesMax);
+    }
+
+    /** A snapshot that stays readable for a transfer. Any thread may call its methods. */
+    interface Held extends Closeable {
+
+        /** Like {@link SnapshotStore#read}. */
+        Bytes read(long offset, int bytesMax) throws IOException;
+
+        /** Lets the store delete the snapshot if it was replaced. A second call does nothing. */
+        @Override
+        default void close() throws IOException {}
+    }
 
     /** A snapshot that is being written or received. */
     interface Draft extends AutoCloseable {
