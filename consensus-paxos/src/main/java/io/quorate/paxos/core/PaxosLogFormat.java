@@ -59,6 +59,11 @@ public final class PaxosLogFormat implements LogFormat {
     }
 
     @Override
+    public List<Bytes> startingAt(SnapshotInfo snapshot, long epoch) {
+        return List.of(Records.checkpoint(epoch, snapshot.position(), snapshot.position()));
+    }
+
+    @Override
     public List<Membership> memberships(List<Bytes> outlines, Optional<SnapshotInfo> snapshot) {
         Stream<Configuration> logged =
                 outlines.stream()

@@ -45,6 +45,14 @@ public final class RaftLogFormat implements LogFormat {
     }
 
     @Override
+    public List<Bytes> startingAt(SnapshotInfo snapshot, long epoch) {
+        long term = SnapshotHeader.decode(snapshot.header()).term();
+        return List.of(
+                Records.hardState(new HardState(Math.max(term, epoch), Optional.empty(), 1)),
+                Records.beginning(snapshot.position(), term));
+    }
+
+    @Override
     public List<Membership> memberships(List<Bytes> outlines, Optional<SnapshotInfo> snapshot) {
         Stream<Configuration> logged =
                 outlines.stream()
