@@ -545,6 +545,9 @@ exception ErrorDetail {
   // For NOT_LEADER, if a leader is known.
   4: i32 leader
   5: string leader_client_address
+  // Whether the session has recorded this error as the outcome of the write. Then no attempt of
+  // the write has taken effect, and none will.
+  6: bool recorded
 }
 
 // Each function takes the call's timeout in milliseconds (0 for none), and the caller's token. The
