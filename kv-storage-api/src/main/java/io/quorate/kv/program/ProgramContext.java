@@ -23,9 +23,18 @@ public interface ProgramContext {
 
     /**
      * The group's time in milliseconds since 1970, which never goes back. In a query: the node's
-     * estimate of it.
+     * estimate of it. Deadlines are in this time. After wrong clocks, it differs from Unix time by
+     * {@link #timeOffsetMillis}.
      */
     long timeMillis();
+
+    /**
+     * How far the group's time is ahead of Unix time; 0 unless the nodes' clocks were set. Add it
+     * to a Unix time to get a deadline, and subtract it from a deadline to get a Unix time.
+     */
+    default long timeOffsetMillis() {
+        return 0;
+    }
 
     /**
      * Random numbers that are the same on every replica, and so are predictable. Each query gets

@@ -70,6 +70,11 @@ record ProgramRun(
     }
 
     @Override
+    public long timeOffsetMillis() {
+        return clock.offsetMillis();
+    }
+
+    @Override
     public ProgramTable table(String name) {
         if (!TABLE.matcher(name).matches()) {
             throw new KvException(

@@ -39,6 +39,7 @@ public final class ProgramState {
     private volatile Map<String, ProgramUse> used = Map.of();
     private volatile Deadlines deadlines = new Deadlines(0, Keyspace.NEVER, Keyspace.NEVER);
     private volatile @Nullable ProgramId awaited;
+    private volatile long timeOffsetMillis;
 
     ProgramState(Queries queries, Programs available, Tables tables, Transactions transactions) {
         this.queries = queries;
@@ -58,6 +59,11 @@ public final class ProgramState {
                             stored.put(name.toUtf8(), ProgramUse.decode(name.toUtf8(), use)));
         }
         used = Map.copyOf(stored);
+    }
+
+    /** Sets the offset from Unix time that later runs see. */
+    void setTimeOffset(long millis) {
+        timeOffsetMillis = millis;
     }
 
     /** The programs that this node has. */
@@ -125,7 +131,7 @@ public final class ProgramState {
         }
         KvProgram program = Objects.requireNonNull(available.all().get(run.program()));
         Draft draft = transactions.draft(changes);
-        RunClock clock = new RunClock(groupMillis, 0);
+        RunClock clock = new RunClock(groupMillis, 0, timeOffsetMillis);
         KvOutcome outcome =
                 new ProgramRun(program, draft, clock, version, run.limits(), random(version))
                         .outcome(run.arguments());
@@ -185,7 +191,10 @@ public final class ProgramState {
                 queries.read(
                         state -> {
                             RunClock clock =
-                                    new RunClock(state.meta().common().nowMillis(), nodeMillis);
+                                    new RunClock(
+                                            state.meta().common().nowMillis(),
+                                            nodeMillis,
+                                            timeOffsetMillis);
                             return new ProgramRun(
                                             reader(call.program()),
                                             Draft.ofQuery(state),

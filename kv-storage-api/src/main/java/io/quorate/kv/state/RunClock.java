@@ -11,6 +11,7 @@ final class RunClock {
 
     private final long groupMillis;
     private final long nodeMillis;
+    private final long offsetMillis;
     private final List<WriteSet.QualifiedKey> expired = new ArrayList<>();
     private long overdueInTable = OverdueException.NONE;
     private long overduePlain = OverdueException.NONE;
@@ -19,10 +20,16 @@ final class RunClock {
      * Begins a run.
      *
      * @param nodeMillis the node's estimate of the group's time; 0 if no key counts as overdue
+     * @param offsetMillis how far the group's time is ahead of Unix time
      */
-    RunClock(long groupMillis, long nodeMillis) {
+    RunClock(long groupMillis, long nodeMillis, long offsetMillis) {
         this.groupMillis = groupMillis;
         this.nodeMillis = nodeMillis;
+        this.offsetMillis = offsetMillis;
+    }
+
+    long offsetMillis() {
+        return offsetMillis;
     }
 
     long millis() {

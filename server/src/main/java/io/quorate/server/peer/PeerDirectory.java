@@ -133,6 +133,11 @@ public final class PeerDirectory {
         return recent(peer).filter(NodeInfo::hasDiskFull).map(NodeInfo::getDiskFull);
     }
 
+    /** Whether a peer has recently reported a problem that needs a person. */
+    public boolean needsPerson(NodeId peer) {
+        return recent(peer).filter(NodeInfo::getNeedsPerson).isPresent();
+    }
+
     /** A peer's digest at a position; empty unless a recent report has it. */
     public Optional<Bytes> digest(NodeId peer, long position) {
         return recent(peer)

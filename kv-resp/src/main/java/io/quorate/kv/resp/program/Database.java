@@ -54,6 +54,11 @@ final class Database {
         return all.context().timeMillis();
     }
 
+    /** How far {@link #nowMillis} is ahead of Unix time. */
+    long timeOffsetMillis() {
+        return all.context().timeOffsetMillis();
+    }
+
     long size() {
         budget().spend(Budget.KEY_STEPS);
         return table.stored().size();

@@ -22,27 +22,41 @@ enum Expiry {
     }
 
     /** Converts an argument to a deadline, which may be in the past. */
-    long deadline(Request request, int index, long nowMillis) {
+    long deadline(Request request, int index, Database db) {
         try {
             long millis = Math.multiplyExact(request.integer(index), unitMillis);
-            return Math.min(Math.addExact(millis, relative ? nowMillis : 0), Keyspace.NEVER - 1);
+            return relative
+                    ? Math.min(Math.addExact(millis, db.nowMillis()), Keyspace.NEVER - 1)
+                    : shifted(millis, db.timeOffsetMillis());
         } catch (ArithmeticException e) {
             throw invalid(request);
         }
     }
 
     /** Like {@link #deadline}, for an argument that must be positive. */
-    long positiveDeadline(Request request, int index, long nowMillis) {
+    long positiveDeadline(Request request, int index, Database db) {
         if (request.integer(index) <= 0) {
             throw invalid(request);
         }
-        return deadline(request, index, nowMillis);
+        return deadline(request, index, db);
     }
 
     /** Converts a deadline to this form, rounded to the nearest unit. */
-    long amount(long deadline, long nowMillis) {
-        long millis = Math.max(0, deadline - (relative ? nowMillis : 0));
+    long amount(long deadline, Database db) {
+        long millis =
+                Math.max(
+                        0,
+                        relative
+                                ? deadline - db.nowMillis()
+                                : shifted(deadline, -db.timeOffsetMillis()));
         return Long.divideUnsigned(millis + unitMillis / 2, unitMillis);
+    }
+
+    /**
+     * Adds an offset to a time, without an overflow and without reaching {@link Keyspace#NEVER}.
+     */
+    private static long shifted(long millis, long offset) {
+        return Math.min(Math.max(0, millis), Keyspace.NEVER - 1 - Math.max(0, offset)) + offset;
     }
 
     private static RespError invalid(Request request) {

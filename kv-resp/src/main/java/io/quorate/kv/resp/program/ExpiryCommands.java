@@ -43,7 +43,7 @@ final class ExpiryCommands {
             } else if (entry.deadline() == Keyspace.NEVER) {
                 reply.integer(-1);
             } else {
-                reply.integer(expiry.amount(entry.deadline(), db.nowMillis()));
+                reply.integer(expiry.amount(entry.deadline(), db));
             }
         };
     }
@@ -52,11 +52,7 @@ final class ExpiryCommands {
         return (db, request, reply) -> {
             Set<String> conditions = conditions(request);
             reply.flag(
-                    setDeadline(
-                            db,
-                            request.get(1),
-                            expiry.deadline(request, 2, db.nowMillis()),
-                            conditions));
+                    setDeadline(db, request.get(1), expiry.deadline(request, 2, db), conditions));
         };
     }
 

@@ -156,10 +156,7 @@ final class KeyCommands {
         if (request.integer(2) < 0) {
             throw new RespError("ERR Invalid TTL value, must be >= 0");
         }
-        long deadline =
-                request.integer(2) == 0
-                        ? Keyspace.NEVER
-                        : expiry.deadline(request, 2, db.nowMillis());
+        long deadline = request.integer(2) == 0 ? Keyspace.NEVER : expiry.deadline(request, 2, db);
         db.put(key, Dump.decode(request.get(3), size -> db.checkSizeLimits(key, size)), deadline);
         reply.ok();
     }

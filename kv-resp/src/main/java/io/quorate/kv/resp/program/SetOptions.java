@@ -57,10 +57,10 @@ record SetOptions(String condition, boolean get, String lifetime, int amountInde
         return option;
     }
 
-    long deadline(Request request, long nowMillis) {
+    long deadline(Request request, Database db) {
         return amountIndex == 0
                 ? Keyspace.NEVER
                 : Expiry.valueOf(lifetime.toUpperCase(Locale.ROOT))
-                        .positiveDeadline(request, amountIndex, nowMillis);
+                        .positiveDeadline(request, amountIndex, db);
     }
 }

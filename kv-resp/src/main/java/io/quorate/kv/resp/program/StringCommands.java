@@ -62,7 +62,7 @@ final class StringCommands {
 
     private static void set(Database db, Request request, Reply reply) {
         SetOptions options = SetOptions.ofSet(request);
-        long deadline = options.deadline(request, db.nowMillis());
+        long deadline = options.deadline(request, db);
         Bytes key = request.get(1);
         Bytes old = options.get() || !options.condition().isEmpty() ? db.value(key) : null;
         boolean sets = !options.condition().equals(old == null ? "xx" : "nx");
@@ -82,10 +82,7 @@ final class StringCommands {
 
     private static DataCommand.Handler setExpiring(Expiry expiry) {
         return (db, request, reply) -> {
-            db.put(
-                    request.get(1),
-                    request.get(3),
-                    expiry.positiveDeadline(request, 2, db.nowMillis()));
+            db.put(request.get(1), request.get(3), expiry.positiveDeadline(request, 2, db));
             reply.ok();
         };
     }
@@ -140,7 +137,7 @@ final class StringCommands {
             reply.nil();
             return;
         }
-        long deadline = options.deadline(request, db.nowMillis());
+        long deadline = options.deadline(request, db);
         boolean persists =
                 options.lifetime().equals("persist") && entry.deadline() != Keyspace.NEVER;
         if (persists || deadline != Keyspace.NEVER) {
