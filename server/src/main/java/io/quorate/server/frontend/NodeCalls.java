@@ -62,7 +62,9 @@ final class NodeCalls {
         table.onImmediateCall(
                 KvMethod.PING,
                 request -> PingReply.newBuilder().setPayload(request.getPayload()).build());
-        table.onStream(KvMethod.STATE, (request, sink) -> states.sendState(sink, table.failures()));
+        table.onStream(
+                KvMethod.STATE,
+                (request, sink) -> states.sendState(request, sink, table.failures()));
         return table;
     }
 
