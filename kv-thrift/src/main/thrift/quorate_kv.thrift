@@ -520,6 +520,9 @@ struct DigestsReply {
 }
 
 struct StateRequest {
+  // A learner that has lost its data, and requests a snapshot to join again from. Only the leader
+  // serves this. 0 requests the node's present state.
+  1: i32 learner
 }
 
 struct StateReply {
@@ -527,6 +530,8 @@ struct StateReply {
   1: i64 position
   // The next chunk of the state, in snapshot format.
   2: binary piece
+  // For a learner: what its storage needs besides the state. Sent once, before the first chunk.
+  3: binary join_point
 }
 
 // Why a call failed. gRPC sends it in a trailer, and Thrift as an exception.
