@@ -53,6 +53,15 @@ public record EngineEvent(
         /** An error has stopped the replica; the process must be restarted. */
         FAILED,
         /** The replica was closed. */
-        CLOSED
+        CLOSED,
+        /**
+         * A snapshot could not be taken, received or installed for lack of disk space. The replica
+         * keeps running.
+         */
+        SNAPSHOT_LACKS_SPACE,
+        /**
+         * A snapshot could not be taken or received for another reason. The replica keeps running.
+         */
+        SNAPSHOT_FAILED
     }
 }

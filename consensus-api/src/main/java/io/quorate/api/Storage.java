@@ -56,6 +56,23 @@ public interface Storage extends AutoCloseable {
      */
     void putNote(int group, Bytes note);
 
+    /**
+     * Whether the last attempt to allocate space for more records has failed. Unlike the free space
+     * that a file system reports, this also shows an exhausted quota. If it returns true, another
+     * attempt starts in the background. Never blocks.
+     */
+    default boolean lacksSpace() {
+        return false;
+    }
+
+    /**
+     * The bytes that new snapshots may take; {@link Long#MAX_VALUE} without a known limit. May
+     * block.
+     */
+    default long spareBytes() {
+        return Long.MAX_VALUE;
+    }
+
     /** Whether this storage supports {@link #rename}. */
     default boolean isRenamable() {
         return false;

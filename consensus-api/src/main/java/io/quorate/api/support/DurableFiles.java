@@ -11,12 +11,15 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Objects;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * File operations that survive a power failure. Each is durable when it returns. If one throws, its
  * effect may or may not be on disk, and the caller must not retry the sync.
  */
 public final class DurableFiles {
+    private static final long RETRY_NANOS = 10_000_000;
+
     private DurableFiles() {}
 
     /**
@@ -75,7 +78,10 @@ public final class DurableFiles {
         }
     }
 
-    /** Makes the creations, renames and deletions in a directory durable. */
+    /**
+     * Makes the creations, renames and deletions in a directory durable. While the process has no
+     * free file descriptor, this waits: the caller has made its change, and cannot take it back.
+     */
     public static void syncDirectory(Path directory) throws IOException {
         // Windows cannot open directories, and does not need to sync them.
         if (File.separatorChar != '/') {
@@ -83,11 +89,24 @@ public final class DurableFiles {
         }
         // A pending interrupt would close the channel, which looks like a failed sync.
         boolean interrupted = Thread.interrupted();
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+        try (FileChannel channel = openDirectory(directory)) {
             channel.force(true);
         } finally {
             if (interrupted) {
                 Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    private static FileChannel openDirectory(Path directory) throws IOException {
+        while (true) {
+            try {
+                return FileChannel.open(directory, StandardOpenOption.READ);
+            } catch (IOException e) {
+                if (!Shortage.FILES.caused(e) || Thread.currentThread().isInterrupted()) {
+                    throw e;
+                }
+                LockSupport.parkNanos(RETRY_NANOS);
             }
         }
     }

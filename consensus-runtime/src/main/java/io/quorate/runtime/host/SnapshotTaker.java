@@ -2,12 +2,15 @@ package io.quorate.runtime.host;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore;
 import io.quorate.api.SnapshotStore.Draft;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
+import io.quorate.api.support.Shortage;
 import io.quorate.runtime.Invariant;
+import io.quorate.runtime.storage.DiskFullException;
 import java.io.BufferedOutputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
@@ -117,10 +120,14 @@ final class SnapshotTaker {
                     held = prepared;
                     host.onLoop(() -> prepared(prepared));
                 },
-                failure ->
-                        host.stateMachineFailed(
-                                new ConsensusError.ApplyFailed(
-                                        stateMachine.lastApplied(), failure.toString())));
+                failure -> host.stateMachineFailed(prepareError(failure)));
+    }
+
+    private ConsensusError prepareError(Throwable failure) {
+        return failure instanceof ConsensusException known
+                        && known.error() instanceof ConsensusError.Corrupt damage
+                ? damage
+                : new ConsensusError.ApplyFailed(stateMachine.lastApplied(), failure.toString());
     }
 
     private void prepared(StateSnapshot prepared) {
@@ -143,14 +150,25 @@ final class SnapshotTaker {
                         host.onLoop(() -> published(published));
                     },
                     failure -> {
-                        ConsensusError why =
-                                new ConsensusError.StorageFailed(
-                                        "no snapshot could be taken: " + failure);
+                        ConsensusError why = errorOf("no snapshot could be taken", failure);
                         host.onLoop(() -> failed(why));
                     });
         } finally {
             closeState(prepared);
         }
+    }
+
+    /**
+     * The error for a snapshot that could not be stored, which tells a full disk from a failure.
+     */
+    static ConsensusError errorOf(String what, Throwable failure) {
+        boolean isFull =
+                Shortage.of(failure).isPresent()
+                        ? Shortage.isDiskFull(failure)
+                        : failure instanceof DiskFullException;
+        return isFull
+                ? new ConsensusError.DiskFull(what + ": " + failure.getMessage())
+                : new ConsensusError.StorageFailed(what + ": " + failure);
     }
 
     private static void checkPosition(StateSnapshot state, @Nullable SnapshotInfo published) {

@@ -58,8 +58,8 @@ final class CheckpointWriter implements AutoCloseable {
     }
 
     /**
-     * Copies the files durably, and returns their index. If the copies fail the format's
-     * verification, removes them and returns empty.
+     * Copies the files durably, and returns their index. Returns empty, and keeps no copy, if the
+     * disk has no space for them or they fail the format's verification.
      */
     Optional<CheckpointIndex> write(
             long position, Checkpoint checkpoint, BooleanSupplier isCancelled) throws IOException {
@@ -79,7 +79,12 @@ final class CheckpointWriter implements AutoCloseable {
                 changed.add(original);
             }
         }
-        store.requireSpace(changed.stream().mapToLong(original -> original.part().size()).sum());
+        long needed = changed.stream().mapToLong(original -> original.part().size()).sum();
+        if (needed > disk.spareBytes()) {
+            // The files may consist mostly of deleted data, so the state itself may still fit.
+            close();
+            return Optional.empty();
+        }
         for (Original original : changed) {
             copies.add(copy(original, isCancelled));
         }

@@ -168,7 +168,7 @@ final class CommitLane {
         }
         if (isDiskFull) {
             isDiskFull = false;
-            LOG.info("the disk has free space again, and the log continues");
+            LOG.info("the log has its next segment, and continues");
         }
         List<Waiting> batch = gatherBatch(first);
         for (Waiting next : batch) {
@@ -195,7 +195,7 @@ final class CommitLane {
         }
         if (!isDiskFull) {
             isDiskFull = true;
-            LOG.warn("the log waits until the disk has space for its next segment");
+            LOG.warn("the log waits for disk space or a file descriptor for its next segment");
         }
     }
 

@@ -15,7 +15,8 @@ public interface Disk {
      * Opens a file for reading and writing.
      *
      * @param create whether to create an empty file if it is absent
-     * @throws DiskFullException if the disk is too full for another file
+     * @throws DiskFullException if the disk is too full for another file, or {@code create} is true
+     *     and no file descriptor is free
      * @throws IOException if the file is absent and {@code create} is false, or cannot be opened
      */
     DiskFile open(String name, boolean create) throws IOException;
@@ -53,5 +54,10 @@ public interface Disk {
      */
     default long spareBytes() {
         return Long.MAX_VALUE;
+    }
+
+    /** The space that the storage keeps in a file, for its metadata records on a full disk. */
+    default int ballastBytes() {
+        return 0;
     }
 }

@@ -3,8 +3,9 @@ package io.quorate.runtime.storage;
 import java.io.IOException;
 
 /**
- * A write failed because the disk is full. None of its bytes are durable, and no other data was
- * lost. The write can be retried, in a new file, when there is free space.
+ * A write failed because the disk is full, the quota is used up, or the process cannot open another
+ * file. None of its bytes are durable, and no other data was lost. The write can be retried later,
+ * in a new file.
  */
 public final class DiskFullException extends IOException {
 

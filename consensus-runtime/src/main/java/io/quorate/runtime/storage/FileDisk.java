@@ -1,6 +1,7 @@
 package io.quorate.runtime.storage;
 
 import io.quorate.api.support.DurableFiles;
+import io.quorate.api.support.Shortage;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -19,6 +20,8 @@ import java.util.regex.Pattern;
 public final class FileDisk implements Disk {
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,127}");
+
+    private static final int BALLAST_BYTES = 1 << 20;
 
     private final Path directory;
 
@@ -50,6 +53,10 @@ public final class FileDisk implements Disk {
         try {
             return FileDiskFile.open(path);
         } catch (IOException e) {
+            if (create && Shortage.FILES.caused(e)) {
+                throw new DiskFullException(
+                        path + " cannot be created: no file descriptor is free", e);
+            }
             throw FreeSpace.classify(path, e);
         }
     }
@@ -71,11 +78,18 @@ public final class FileDisk implements Disk {
 
     @Override
     public void rename(String from, String to) throws IOException {
-        Files.move(
-                path(from),
-                path(to),
-                StandardCopyOption.ATOMIC_MOVE,
-                StandardCopyOption.REPLACE_EXISTING);
+        try {
+            Files.move(
+                    path(from),
+                    path(to),
+                    StandardCopyOption.ATOMIC_MOVE,
+                    StandardCopyOption.REPLACE_EXISTING);
+        } catch (IOException e) {
+            // The directory may need another block for the new name.
+            throw Shortage.isDiskFull(e)
+                    ? new DiskFullException(path(to) + " cannot be created: the disk is full", e)
+                    : e;
+        }
     }
 
     @Override
@@ -96,6 +110,11 @@ public final class FileDisk implements Disk {
     @Override
     public long spareBytes() {
         return FreeSpace.spareBytes(directory);
+    }
+
+    @Override
+    public int ballastBytes() {
+        return BALLAST_BYTES;
     }
 
     @Override

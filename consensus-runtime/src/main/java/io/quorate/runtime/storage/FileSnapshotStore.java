@@ -258,7 +258,7 @@ final class FileSnapshotStore implements SnapshotStore {
         if (position < 1) {
             throw new IllegalArgumentException("snapshot position " + position + " is below 1");
         }
-        requireSpace(current == null ? 0 : current.info().size());
+
         String name = nextName() + AtomicFile.TEMPORARY_SUFFIX;
         DiskFile file = disk.open(name, true);
         try {

@@ -1,9 +1,9 @@
 package io.quorate.runtime.storage;
 
+import io.quorate.api.support.Shortage;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Locale;
 
 /** Measures free disk space, and recognizes errors caused by a full disk. */
 final class FreeSpace {
@@ -51,9 +51,8 @@ final class FreeSpace {
     }
 
     private static boolean isFull(Path path, IOException failure) {
-        String text = String.valueOf(failure.getMessage()).toLowerCase(Locale.ROOT);
-        if (text.contains("no space left") || text.contains("quota exceeded")) {
-            return true;
+        if (Shortage.of(failure).isPresent()) {
+            return Shortage.isDiskFull(failure);
         }
         return path.toFile().exists() && bytes(path) < FULL_BELOW_BYTES;
     }

@@ -74,6 +74,11 @@ record RereadingDisk(Disk disk) implements Disk {
         return disk.spareBytes();
     }
 
+    @Override
+    public int ballastBytes() {
+        return disk.ballastBytes();
+    }
+
     private record RereadingFile(DiskFile file, String path) implements DiskFile {
 
         @Override

@@ -1,5 +1,6 @@
 package io.quorate.runtime.storage;
 
+import io.quorate.api.support.Shortage;
 import io.quorate.runtime.Invariant;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -35,6 +36,9 @@ final class SegmentFiles implements AutoCloseable {
     private final ArrayDeque<String> retired = new ArrayDeque<>();
 
     private boolean closed;
+
+    /** Whether the last attempt to create a segment met a full disk or an exhausted quota. */
+    private volatile boolean lacksSpace;
 
     SegmentFiles(Disk disk, long segmentBytes, Manifest manifest, Redundancy redundancy) {
         this.redundancy = redundancy;
@@ -111,7 +115,7 @@ final class SegmentFiles implements AutoCloseable {
         return next;
     }
 
-    /** Creates a spare segment, unless one exists or the disk is full. */
+    /** Creates a spare segment, unless one exists, or space or file descriptors are lacking. */
     synchronized void prepare() throws IOException {
         if (closed || !spares.isEmpty()) {
             return;
@@ -122,9 +126,18 @@ final class SegmentFiles implements AutoCloseable {
         }
         try {
             create();
-        } catch (DiskFullException e) {
-            LOG.debug("the disk is too full for the next segment of the log", e);
+            lacksSpace = false;
+        } catch (IOException e) {
+            if (!(e instanceof DiskFullException || Shortage.FILES.caused(e))) {
+                throw e;
+            }
+            lacksSpace = !Shortage.FILES.caused(e);
+            LOG.debug("the next segment of the log cannot be created yet", e);
         }
+    }
+
+    boolean lacksSpace() {
+        return lacksSpace;
     }
 
     private void create() throws IOException {

@@ -121,7 +121,7 @@ final class WalFiles {
     /** Removes all files of a closed storage. */
     static void destroy(Disk disk) throws IOException {
         for (String name : disk.list()) {
-            if (isOurs(name)) {
+            if (isOurs(name) || name.equals(Ballast.NAME)) {
                 disk.remove(name);
             }
         }

@@ -30,8 +30,9 @@ import java.util.concurrent.Executor;
  * the earlier records.
  *
  * <p>A failed write or sync fails the storage permanently: listeners are notified, and every append
- * is refused. A full disk is not a failure. Segments are preallocated, and when the current one is
- * full, records wait until there is space for the next one.
+ * is refused. A full disk is not a failure, nor is a lack of file descriptors. Segments are
+ * preallocated, and when the current one is full, records wait until there is space for the next
+ * one.
  */
 public final class WalStorage implements Storage {
 
@@ -41,6 +42,7 @@ public final class WalStorage implements Storage {
     private final IdleWatch idleWatch;
     private final int recordBytesMax;
     private final Disk disk;
+    private final Ballast ballast;
     private final UUID incarnation;
     private final UUID opening;
     private final Runnable onClose;
@@ -69,6 +71,7 @@ public final class WalStorage implements Storage {
             UUID opening,
             Runnable onClose) {
         this.disk = disk;
+        this.ballast = new Ballast(disk);
         this.opening = opening;
         this.files = opened.files();
         this.incarnation = files.manifest().identity().incarnation();
@@ -196,7 +199,8 @@ public final class WalStorage implements Storage {
     public void putNote(int group, Bytes note) {
         NoteFile.checkSize(note);
         try {
-            NoteFile.write(disk, incarnation, group, note, files.redundancy());
+            ballast.write(() -> NoteFile.write(disk, incarnation, group, note, files.redundancy()));
+            ballast.fill();
         } catch (DiskFullException e) {
             throw new ConsensusException(
                     new ConsensusError.DiskFull(
@@ -207,6 +211,20 @@ public final class WalStorage implements Storage {
         } catch (IOException e) {
             throw failed("the metadata record of group " + group + " cannot be written", e);
         }
+    }
+
+    @Override
+    public boolean lacksSpace() {
+        boolean lacks = files.lacksSpace();
+        if (lacks) {
+            inBackground(files::prepare);
+        }
+        return lacks;
+    }
+
+    @Override
+    public long spareBytes() {
+        return disk.spareBytes();
     }
 
     @Override
@@ -310,7 +328,8 @@ public final class WalStorage implements Storage {
             released.put(log.group(), log.firstLsn());
         }
         try {
-            files.removeBefore(needed, released);
+            long first = needed;
+            ballast.write(() -> files.removeBefore(first, released));
             idleWatch.begin();
         } catch (DiskFullException e) {
             reclaimDue = true;

@@ -262,4 +262,16 @@ class CheckpointTest {
             LockSupport.parkNanos(1_000_000);
         }
     }
+
+    @Test
+    void aCheckpointThatDoesNotFitGivesWayToAStream() throws IOException {
+        TestDisk disk = new TestDisk();
+        disk.spareBytes = 500;
+        try (SnapshotStore.Draft draft = open(disk).create(1, Bytes.EMPTY)) {
+            assertThat(draft.addCheckpoint(new State(1, List.of(file("a"))), () -> false))
+                    .isFalse();
+            draft.out().write(new byte[100]);
+            assertThat(draft.publish().size()).isEqualTo(100);
+        }
+    }
 }

@@ -77,6 +77,11 @@ public final class TestDisk implements Disk {
     /** What snapshots can take. */
     long spareBytes = Long.MAX_VALUE;
 
+    /** The most bytes that all files together can have. */
+    long capacity = Long.MAX_VALUE;
+
+    int ballastBytes;
+
     /** The number of bytes at the end of each write that are silently not written. */
     int leavesOut;
 
@@ -277,6 +282,15 @@ public final class TestDisk implements Disk {
     }
 
     @Override
+    public int ballastBytes() {
+        return ballastBytes;
+    }
+
+    long usedBytes() {
+        return names.values().stream().mapToLong(content -> content.bytes.length).sum();
+    }
+
+    @Override
     public Optional<Path> location() {
         return Optional.of(Path.of("nowhere"));
     }
@@ -303,6 +317,9 @@ public final class TestDisk implements Disk {
             enterWrite();
             if (full && (copiesOnWrite || offset + source.remaining() > content.bytes.length)) {
                 throw new DiskFullException("no room for " + source.remaining() + " bytes");
+            }
+            if (offset + source.remaining() - content.bytes.length > capacity - usedBytes()) {
+                throw new DiskFullException("the disk has " + capacity + " bytes");
             }
             writes++;
             byte[] written = new byte[source.remaining() - leavesOut];

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
+import io.quorate.api.SnapshotStore;
+import java.io.IOException;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -111,5 +113,72 @@ class WalFullDiskTest {
         disk.full = false;
         node.storage.putNote(0, Bytes.utf8("new"));
         assertThat(node.storage.note(0)).contains(Bytes.utf8("new"));
+    }
+
+    @Test
+    void aDiskThatIsFullToTheLastByteStillTakesMetadataRecords() {
+        TestDisk disk = new TestDisk();
+        disk.ballastBytes = 64 << 10;
+        WalNode first = WalNode.open(disk).run();
+        first.storage.putNote(0, Bytes.utf8("boot 1"));
+        first.storage.close();
+
+        for (int boot = 2; boot < 10; boot++) {
+            disk.capacity = disk.usedBytes();
+            WalNode next = WalNode.open(disk).run();
+            next.storage.putNote(0, Bytes.utf8("boot " + boot));
+            assertThat(next.storage.note(0)).contains(Bytes.utf8("boot " + boot));
+            next.storage.close();
+        }
+        assertThatThrownBy(
+                        () -> WalNode.open(disk).storage.putNote(0, Bytes.wrap(new byte[100_000])))
+                .isInstanceOfSatisfying(
+                        ConsensusException.class,
+                        e -> assertThat(e.error()).isInstanceOf(ConsensusError.DiskFull.class));
+    }
+
+    /** As under a quota, the disk reports free space all the time. */
+    @Test
+    void aMissingSpareSegmentIsReportedUntilItCanBeCreated() {
+        TestDisk disk = new TestDisk();
+        WalNode node = WalNode.open(disk).run();
+        assertThat(node.storage.lacksSpace()).isFalse();
+        disk.full = true;
+        node.log(0).append(RECORD);
+        assertThat(node.run().storage.lacksSpace()).isTrue();
+        assertThat(node.run().storage.lacksSpace()).isTrue();
+        disk.full = false;
+        assertThat(node.run().storage.lacksSpace()).isFalse();
+    }
+
+    @Test
+    void recordsWaitForAFileDescriptor() {
+        TestDisk disk = new TestDisk();
+        WalNode node = WalNode.open(disk).run();
+        disk.lacksDescriptors = true;
+        long last = fill(node);
+        assertThat(node.storage.lacksSpace()).isFalse();
+        disk.lacksDescriptors = false;
+        node.passTime().run();
+        assertThat(node.log(0).durableLsn()).isEqualTo(last);
+        assertThat(WalNode.open(disk.copy()).log(0).replay()).hasSize((int) last);
+    }
+
+    @Test
+    void aSmallSnapshotFitsWhereItsLargePredecessorWouldNot() throws IOException {
+        TestDisk disk = new TestDisk();
+        SnapshotStore store = WalNode.open(disk).run().storage.snapshots(0);
+        publish(store, 1, 40_000);
+        disk.spareBytes = 30_000;
+        assertThatThrownBy(() -> publish(store, 2, 40_000)).isInstanceOf(DiskFullException.class);
+        publish(store, 3, 1_000);
+        assertThat(store.current().orElseThrow().position()).isEqualTo(3);
+    }
+
+    private static void publish(SnapshotStore store, long position, int bytes) throws IOException {
+        try (SnapshotStore.Draft draft = store.create(position, Bytes.EMPTY)) {
+            draft.out().write(new byte[bytes]);
+            draft.publish();
+        }
     }
 }

@@ -1,0 +1,85 @@
+package io.quorate.runtime.storage;
+
+import io.quorate.api.support.Shortage;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.SplittableRandom;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A small file whose space goes to metadata records and manifests when the disk is full to the last
+ * byte. A node must record its own boot to start, and a peer's boot to talk to that peer. The space
+ * is released piece by piece, just before it is used, so that another program has little time to
+ * take it.
+ *
+ * <p>The file has no content that matters, and is never synced. Thread-safe.
+ */
+final class Ballast {
+    static final String NAME = "ballast";
+
+    private static final Logger LOG = LoggerFactory.getLogger(Ballast.class);
+    private static final int BLOCK_BYTES = 4 << 10;
+    private static final int PIECE_BYTES = 4 * BLOCK_BYTES;
+
+    /** A write that changes nothing if it throws {@link DiskFullException}. */
+    interface Write {
+        void run() throws IOException;
+    }
+
+    private final Disk disk;
+
+    /** Whether the file is known to have its full size. */
+    private boolean isWhole;
+
+    Ballast(Disk disk) {
+        this.disk = disk;
+    }
+
+    /** Grows the file toward its full size, as far as the disk has space. */
+    synchronized void fill() {
+        if (isWhole || disk.ballastBytes() == 0) {
+            return;
+        }
+        try (DiskFile file = disk.open(NAME, true)) {
+            // Random bytes, which a compressing file system cannot store in less space.
+            SplittableRandom random = new SplittableRandom(file.size());
+            byte[] block = new byte[BLOCK_BYTES];
+            for (long at = file.size(); at < disk.ballastBytes(); at += BLOCK_BYTES) {
+                random.nextBytes(block);
+                file.write(at, ByteBuffer.wrap(block));
+            }
+            isWhole = true;
+        } catch (IOException e) {
+            LOG.debug("{} has no ballast yet", disk.description(), e);
+        }
+    }
+
+    /** Runs a write, and retries it with more of the ballast's space while the disk is full. */
+    void write(Write write) throws IOException {
+        while (true) {
+            try {
+                write.run();
+                return;
+            } catch (DiskFullException e) {
+                if (Shortage.FILES.caused(e) || !releasePiece()) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private synchronized boolean releasePiece() {
+        if (disk.ballastBytes() == 0) {
+            return false;
+        }
+        isWhole = false;
+        try (DiskFile file = disk.open(NAME, false)) {
+            long size = file.size();
+            file.setSize(Math.max(0, size - PIECE_BYTES));
+            return size > 0;
+        } catch (IOException absent) {
+            return false;
+        }
+    }
+}
