@@ -394,6 +394,19 @@ final class FileSnapshotStore implements SnapshotStore {
     }
 
     @Override
+    public synchronized Held hold(SnapshotInfo info) throws IOException {
+        checkOpen();
+        SnapshotExport running = export;
+        PublishedSnapshot stream = running == null ? null : running.stream().orElse(null);
+        if (running != null && stream != null && stream.info().equals(info)) {
+            // Only reads count as a use of an export; see SnapshotExport.isActive.
+            stream.acquire();
+            return new HeldSnapshot(stream, running::touch);
+        }
+        return new HeldSnapshot(acquire(info), () -> {});
+    }
+
+    @Override
     public InputStream open(SnapshotInfo info) throws IOException {
         PublishedSnapshot snapshot = acquire(info);
         if (snapshot.index().isEmpty()) {

@@ -40,9 +40,15 @@ final class MemorySnapshotStore implements SnapshotStore {
     @Override
     public synchronized Bytes read(SnapshotInfo info, long offset, int bytesMax)
             throws IOException {
+        return hold(info).read(offset, bytesMax);
+    }
+
+    @Override
+    public synchronized Held hold(SnapshotInfo info) throws IOException {
         checkCurrent(info);
-        int from = Math.toIntExact(offset);
-        return Bytes.wrap(state).slice(from, (int) Math.min(state.length, offset + bytesMax));
+        Bytes held = Bytes.wrap(state);
+        return (offset, bytesMax) ->
+                held.slice(Math.toIntExact(offset), (int) Math.min(held.size(), offset + bytesMax));
     }
 
     @Override

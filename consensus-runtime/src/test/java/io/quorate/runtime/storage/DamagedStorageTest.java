@@ -145,6 +145,14 @@ class DamagedStorageTest {
     }
 
     @Test
+    void aMetadataRecordThatIsLostBeforeTheFirstAppendIsRestored() {
+        open(disk).storage().putNote(0, Bytes.utf8("boots"));
+
+        assertThat(open(disk.copy().without("note-0")).storage().note(0))
+                .contains(Bytes.utf8("boots"));
+    }
+
+    @Test
     void aLostMetadataRecordWithADamagedCopyIsNoFirstStart() {
         written().storage().close();
         assertThatThrownBy(() -> open(disk.without("note-0").flip("copy-of-note-0", 0, 1)))

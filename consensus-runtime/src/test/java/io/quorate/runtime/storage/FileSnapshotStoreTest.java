@@ -72,6 +72,22 @@ class FileSnapshotStoreTest {
     }
 
     @Test
+    void aHeldSnapshotOutlivesItsReplacementUntilItIsClosed() throws IOException {
+        TestDisk disk = new TestDisk();
+        SnapshotStore store = open(disk);
+        byte[] state = state(1, 1_000);
+        SnapshotStore.Held held = store.hold(publish(store, 12, state));
+
+        publish(store, 13, state(2, 1_000));
+        assertThat(held.read(0, 1_000).toByteArray()).isEqualTo(state);
+        assertThat(files(disk)).hasSize(2);
+
+        held.close();
+        held.close();
+        assertThat(files(disk)).hasSize(1);
+    }
+
+    @Test
     void aStateCanBeEmpty() throws IOException {
         TestDisk disk = new TestDisk();
         SnapshotInfo info = publish(open(disk), 1, new byte[0]);
