@@ -29,9 +29,22 @@ public interface KvProtocol extends KvFrontEndProvider {
     /**
      * Like {@link #connect(String, KvSecurity)}, but never throws; meant for endpoints that a node
      * has named. If the connection cannot be created, its calls fail as {@code UNAVAILABLE} with
-     * the reason, until {@link KvConnection#reconnect} succeeds.
+     * the reason, until {@link KvConnection#reconnect} succeeds. If a node refuses a token that was
+     * {@linkplain KvToken#read read from a file}, the connection continues with the one that the
+     * file holds by then.
      */
     default KvConnection connectionTo(String endpoint, KvSecurity security) {
+        return security.tokenAt(endpoint)
+                .filter(KvToken::isFromFile)
+                .<KvConnection>map(
+                        first ->
+                                new TokenFileConnection(
+                                        first,
+                                        token -> tryToConnect(endpoint, security.showing(token))))
+                .orElseGet(() -> tryToConnect(endpoint, security));
+    }
+
+    private KvConnection tryToConnect(String endpoint, KvSecurity security) {
         try {
             return connect(endpoint, security);
         } catch (IllegalArgumentException e) {

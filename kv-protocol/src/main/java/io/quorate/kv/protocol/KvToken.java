@@ -21,8 +21,12 @@ public final class KvToken {
 
     private final String secret;
 
-    private KvToken(String secret) {
+    /** The file from which the token was read; null if there is none. */
+    private final @Nullable Path file;
+
+    private KvToken(String secret, @Nullable Path file) {
         this.secret = secret;
+        this.file = file;
     }
 
     /**
@@ -37,16 +41,17 @@ public final class KvToken {
             throw new IllegalArgumentException(
                     "a token has 1 to " + LETTERS_MAX + " visible letters, and no spaces");
         }
-        return new KvToken(secret);
+        return new KvToken(secret, null);
     }
 
     /** Wraps the text that a caller sent as its token, without checking its form. */
     public static KvToken shown(String text) {
-        return new KvToken(text);
+        return new KvToken(text, null);
     }
 
     /**
-     * Reads a token from a file that contains only the token and white space.
+     * Reads a token from a file that contains only the token and white space. A client reads the
+     * file again when a node refuses the token, so the token can be rotated while the client runs.
      *
      * @throws IllegalArgumentException if the file holds no valid token; the message names the file
      */
@@ -55,7 +60,7 @@ public final class KvToken {
             if (Files.size(file) > 4 * LETTERS_MAX) {
                 throw new IllegalArgumentException("token file " + file + " holds no token");
             }
-            return of(SavedText.read(file).strip());
+            return new KvToken(of(SavedText.read(file).strip()).secret, file);
         } catch (CharacterCodingException e) {
             throw new IllegalArgumentException("token file " + file + " holds no token", e);
         } catch (NoSuchFileException e) {
@@ -64,6 +69,19 @@ public final class KvToken {
             throw new IllegalArgumentException("token file " + file + " cannot be read: " + e, e);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("token file " + file + " holds no token", e);
+        }
+    }
+
+    boolean isFromFile() {
+        return file != null;
+    }
+
+    /** The token that the file holds now; this one if there is no file, or it holds no token. */
+    KvToken reread() {
+        try {
+            return file == null ? this : read(file);
+        } catch (IllegalArgumentException beingReplaced) {
+            return this;
         }
     }
 
