@@ -86,6 +86,11 @@ public final class TargetCluster {
         return !endpointsListed;
     }
 
+    /** The folder that supplied its endpoints; empty if the user listed them. */
+    public Optional<ClusterFolder> ownFolder() {
+        return folder.filter(found -> isStartable()).map(found -> new ClusterFolder(found.path()));
+    }
+
     /** Whether {@code quorate up} started a node whose process has exited, and can restart it. */
     public boolean canRestart(int node) {
         return isStartable()
