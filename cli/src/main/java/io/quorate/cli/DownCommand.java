@@ -3,6 +3,7 @@ package io.quorate.cli;
 import io.quorate.api.NodeId;
 import io.quorate.cli.command.CommandRunner;
 import io.quorate.cli.command.ExitCode;
+import io.quorate.cli.command.GivenOptions;
 import io.quorate.cli.command.JsonCommand;
 import io.quorate.cli.command.OptionValues;
 import io.quorate.cli.command.Table;
@@ -62,6 +63,13 @@ final class DownCommand extends JsonCommand {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        GivenOptions given = GivenOptions.of(spec);
+        if (only.isBlank()) {
+            given.refuse("has no number; is a variable empty?", "--node");
+        }
+        if (kill) {
+            given.ignore("with --kill", "--wait");
+        }
         ClusterFolder folder = option.folder();
         if (!folder.hasConfig()) {
             throw new UsageException("there is no cluster in " + folder.path());

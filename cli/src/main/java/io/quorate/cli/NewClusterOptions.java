@@ -1,11 +1,14 @@
 package io.quorate.cli;
 
 import io.quorate.cli.command.CommandRunner;
+import io.quorate.cli.command.GivenOptions;
 import io.quorate.cli.command.UsageException;
+import io.quorate.cli.command.Warning;
 import io.quorate.cli.local.ClusterFolder;
 import io.quorate.cli.local.NewCluster;
 import io.quorate.cli.local.NewPorts;
 import io.quorate.server.config.Config;
+import io.quorate.server.config.ConfigReader;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +16,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The options of {@code init} and {@code up} that describe a new cluster. */
 final class NewClusterOptions {
@@ -94,17 +99,51 @@ final class NewClusterOptions {
             description = "Lets nodes serve clients on other machines, without encryption.")
     private boolean insecure;
 
+    /** Set by picocli. */
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec command = CommandSpec.create();
+
     /**
      * Writes the config of the new cluster, with its certificates and tokens.
      *
      * @throws UsageException if the options are invalid
      */
     Config writeTo(ClusterFolder folder, boolean overwrite) throws IOException {
+        if (!tls && !secure) {
+            GivenOptions.of(command).ignore("without --tls or --secure", "--spare");
+        }
+        warnAboutVariables(System.getenv());
         try {
             return newCluster(folder).writeTo(folder, overwrite);
         } catch (IllegalArgumentException e) {
             throw new UsageException(CommandRunner.message(e));
         }
+    }
+
+    /** A variable overrides the config of a node, and so the option that is written into it. */
+    private void warnAboutVariables(Map<String, String> environment) {
+        requested()
+                .forEach(
+                        (key, value) -> {
+                            String variable = ConfigReader.environmentName(key);
+                            String other = environment.get(variable);
+                            if (value != null && other != null && !other.equals(value)) {
+                                Warning.print(
+                                        command.commandLine().getErr(),
+                                        "%s is '%s', not '%s', as long as %s is set"
+                                                .formatted(key, other, value, variable));
+                            }
+                        });
+    }
+
+    /** The values that the options give to settings; null for an option that was not given. */
+    private Map<String, @Nullable Object> requested() {
+        Map<String, @Nullable Object> requested = new TreeMap<>();
+        requested.put("cluster.name", name);
+        requested.put("consensus.engine", engine);
+        requested.put("consensus.transport", transport);
+        requested.put("kv.store", store);
+        return requested;
     }
 
     private NewCluster newCluster(ClusterFolder folder) {
@@ -140,14 +179,11 @@ final class NewClusterOptions {
      * @throws UsageException if one does not match
      */
     void requireSame(ClusterFolder folder, Config config) {
-        Map<String, @Nullable Object> requested = new TreeMap<>();
-        requested.put("cluster.name", name);
-        requested.put("consensus.engine", engine);
-        requested.put("consensus.transport", transport);
-        requested.put("kv.store", store);
-        requested.forEach(
-                (key, value) ->
-                        requireSame(folder, key, value, config.values().getOrDefault(key, "")));
+        requested()
+                .forEach(
+                        (key, value) ->
+                                requireSame(
+                                        folder, key, value, config.values().getOrDefault(key, "")));
         requireSame(folder, "the number of nodes", nodes, config.members().size());
         if (tls
                 || secure

@@ -5,6 +5,7 @@ import io.quorate.api.NodeId;
 import io.quorate.cli.command.ProtocolNames;
 import io.quorate.cli.command.SetOption;
 import io.quorate.cli.command.UsageException;
+import io.quorate.cli.command.Warning;
 import io.quorate.kv.protocol.KvFrontEndProvider;
 import io.quorate.server.config.ClientProtocols;
 import io.quorate.server.config.Config;
@@ -19,7 +20,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The options that select a config file, override its settings, and select a node in it. */
 final class NodeOptions {
@@ -57,6 +60,10 @@ final class NodeOptions {
 
     @Mixin private SetOption overrides = new SetOption();
 
+    /** Set by picocli. */
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec command = CommandSpec.create();
+
     /** The config file, if there is one. */
     Optional<Path> file() {
         String named = System.getenv().getOrDefault(CONFIG_VARIABLE, "");
@@ -66,6 +73,10 @@ final class NodeOptions {
 
     /** Sets the config file from a positional parameter, unless that is null. */
     void file(@Nullable Path given) {
+        if (given != null && file != null && !given.equals(file)) {
+            throw new UsageException(
+                    "both " + given + " and --config " + file + " are named: name one file");
+        }
         file = given == null ? file : given;
     }
 
@@ -94,8 +105,27 @@ final class NodeOptions {
     /** Reads the config. Mistakes in it are part of the result, and are not thrown. */
     Config config(Map<String, String> environment) {
         UsageException.ifInvalid(() -> KvFrontEndProvider.all().named(protocol));
-        return new ConfigReader()
-                .read(file().orElse(null), environment, overrides.all(), protocol, this::portSets);
+        Config config =
+                new ConfigReader()
+                        .read(
+                                file().orElse(null),
+                                environment,
+                                overrides.all(),
+                                protocol,
+                                this::portSets);
+        if (port == null && !protocol.equals(ClientProtocols.MAIN) && !isServed(config)) {
+            Warning.print(
+                    command.commandLine().getErr(),
+                    "--protocol %s has no effect: the config has no address for it; add --port"
+                            .formatted(protocol));
+        }
+        return config;
+    }
+
+    private boolean isServed(Config config) {
+        return !config.values().getOrDefault(ClientProtocols.listenKey(protocol), "").isEmpty()
+                || config.members().stream()
+                        .anyMatch(member -> !member.clientAddress(protocol).isEmpty());
     }
 
     private List<String> portSets(Config config) {

@@ -13,6 +13,7 @@ import io.quorate.cli.command.JsonCommand;
 import io.quorate.cli.command.Table;
 import io.quorate.cli.command.TypedName;
 import io.quorate.cli.command.UsageException;
+import io.quorate.cli.command.Uses;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.json.Json;
 import io.quorate.server.node.NodeTrial;
@@ -64,6 +65,7 @@ final class WalCommand extends JsonCommand {
                 "  quorate wal inspect data/node-1",
                 "  quorate wal inspect data/node-1 --records 20"
             })
+    @Uses({Uses.JSON, "--storage"})
     int inspect(
             @Parameters(paramLabel = "DIR", description = "A node's folder.") Path directory,
             @Option(
@@ -72,7 +74,10 @@ final class WalCommand extends JsonCommand {
                             defaultValue = "0",
                             description = "Also shows the newest N records.")
                     int records) {
-        return readAndReport(directory, new LogContents(Math.max(0, records)), true);
+        if (records < 0) {
+            throw new UsageException("--records " + records + " is negative");
+        }
+        return readAndReport(directory, new LogContents(records), true);
     }
 
     @Command(
@@ -84,6 +89,7 @@ final class WalCommand extends JsonCommand {
                         + "locates any damage."
             },
             footer = "  quorate wal verify data/node-1 --json")
+    @Uses({Uses.JSON, "--storage"})
     int verify(@Parameters(paramLabel = "DIR", description = "A node's folder.") Path directory) {
         return readAndReport(directory, new LogContents(0), false);
     }

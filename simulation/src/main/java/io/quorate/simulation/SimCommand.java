@@ -1,6 +1,8 @@
 package io.quorate.simulation;
 
 import io.quorate.api.Providers;
+import io.quorate.cli.command.GivenOptions;
+import io.quorate.cli.command.Terminal;
 import io.quorate.server.log.Logging;
 import io.quorate.testkit.search.Search;
 import io.quorate.testkit.search.SearchBounds;
@@ -124,6 +126,7 @@ final class SimCommand implements Callable<Integer> {
         check("--nodes", nodes, 1, SimOptions.NODES_MAX);
         check("--turmoil", turmoil, 1, 86_400);
         check("--minutes", minutes, 1, 525_600);
+        checkCombination();
         Logging.silence();
         if (search != null && search.isExhaustive()) {
             return searchAll(search);
@@ -134,6 +137,32 @@ final class SimCommand implements Callable<Integer> {
         Duration length = turmoil == null ? null : Duration.ofSeconds(turmoil);
         SimRequest request = new SimRequest(nodes, quorum, length);
         return seed == null ? runMany(simulated, request) : replay(simulated, request, seed);
+    }
+
+    private void checkCombination() {
+        GivenOptions given = GivenOptions.of(spec);
+        if (search != null) {
+            if (quorum != null && !quorum.equals("majority")) {
+                given.refuse(
+                        "is not possible with --exhaustive, which searches with majorities",
+                        "--quorum");
+            }
+            given.ignore(
+                    "with --exhaustive",
+                    "--seeds",
+                    "--first",
+                    "--seed",
+                    "--lines",
+                    "--turmoil",
+                    "--minutes");
+        } else if (seed == null) {
+            given.ignore("without --seed", "--lines");
+        } else {
+            given.ignore("with --seed", "--seeds", "--first", "--minutes");
+            if (json) {
+                given.ignore("with --json", "--lines");
+            }
+        }
     }
 
     private int searchAll(SearchOptions options) {
@@ -158,7 +187,7 @@ final class SimCommand implements Callable<Integer> {
     }
 
     private void printProgress(SearchReport report) {
-        if (!json) {
+        if (!json && Terminal.showsProgress()) {
             PrintWriter progress = spec.commandLine().getErr();
             progress.printf(
                     Locale.ROOT,
@@ -180,7 +209,7 @@ final class SimCommand implements Callable<Integer> {
             if (report.failure().isPresent()) {
                 return print(sum, next, report.failure().get());
             }
-            if ((i + 1) % step == 0 && !json) {
+            if ((i + 1) % step == 0 && !json && Terminal.showsProgress()) {
                 PrintWriter progress = spec.commandLine().getErr();
                 progress.println("  " + (i + 1) + " of " + seeds + " worlds");
                 progress.flush();

@@ -6,6 +6,7 @@ import io.quorate.bench.report.Machine;
 import io.quorate.cli.command.CommandRunner;
 import io.quorate.cli.command.EndedByShutdown;
 import io.quorate.cli.command.ExitCode;
+import io.quorate.cli.command.GivenOptions;
 import io.quorate.cli.command.TypedName;
 import io.quorate.cli.command.UsageException;
 import io.quorate.server.config.ShellWord;
@@ -67,6 +68,9 @@ public final class BenchmarkRun {
         try {
             Checks.require(
                     page == null || view != null, "this benchmark has no page: leave out --report");
+            given().refuseThoseOfParent();
+            Checks.require(
+                    json == null || !json.equals(page), "--json and --report name the same file");
             Stream.of(json, page).filter(Objects::nonNull).forEach(JsonFile::checkWritable);
             check.run();
         } catch (IllegalArgumentException e) {
@@ -87,9 +91,9 @@ public final class BenchmarkRun {
         }
     }
 
-    /** Whether the user gave an option on the command line. */
-    public boolean isGiven(String option) {
-        return command.commandLine().getParseResult().hasMatchedOption(option);
+    /** The options that the user gave on the command line. */
+    public GivenOptions given() {
+        return GivenOptions.of(command);
     }
 
     private void progress(String line) {

@@ -74,6 +74,14 @@ public final class ServerCommand implements Callable<Integer>, Endpoints.AskedBy
 
     private void check() {
         if (!endpoints.nameCluster()) {
+            String why = "is for a running cluster, which --endpoints or --dir names";
+            run.given().refuse(why, "--tls", "--tls-trust", "--tls-certificate", "--tls-key");
+            run.given()
+                    .ignore(
+                            "on a cluster that this command starts",
+                            "--within",
+                            "--token-file",
+                            "--plain-token");
             options.check(List.of());
             KvProtocol.all().named(endpoints.protocol());
             // Throws if --timeout is invalid.
@@ -82,7 +90,7 @@ public final class ServerCommand implements Callable<Integer>, Endpoints.AskedBy
         }
         for (String option : OWN_CLUSTER_OPTIONS) {
             Checks.require(
-                    !run.isGiven(option),
+                    !run.given().has(option),
                     option + " is for a cluster that this command starts, not for a running one");
         }
         options.check(endpoints.config().endpoints());

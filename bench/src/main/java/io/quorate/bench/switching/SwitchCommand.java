@@ -71,7 +71,8 @@ public final class SwitchCommand implements Callable<Integer> {
         options.check();
         for (String option : List.of("--kill-within", "--seed")) {
             Checks.require(
-                    options.kill || !run.isGiven(option), option + " has no effect without --kill");
+                    options.kill || !run.given().has(option),
+                    option + " has no effect without --kill");
         }
         servers.check(options.engines, options.transports);
         options.engines.forEach(SwitchCommand::checkTakesOver);

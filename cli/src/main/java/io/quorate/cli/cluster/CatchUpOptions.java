@@ -44,6 +44,7 @@ final class CatchUpOptions {
     void await(KvAdmin admin, NodeId node, ClusterCommand command) throws InterruptedException {
         Duration timeout = OptionValues.seconds("--wait", seconds);
         if (noWait) {
+            command.given().ignore("with --no-wait", "--wait");
             return;
         }
         Deadline deadline = Deadline.after(timeout);

@@ -10,6 +10,7 @@ import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.ProgressLine;
 import io.quorate.cli.command.SetOption;
 import io.quorate.cli.command.UsageException;
+import io.quorate.cli.command.Uses;
 import io.quorate.server.config.Config;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.json.Json;
@@ -39,6 +40,7 @@ import picocli.CommandLine.Parameters;
             "  quorate cluster restore monday.backup --config new/quorate.toml",
             "  quorate cluster restore monday.backup --config new/quorate.toml --node 2 --json"
         })
+@Uses(Uses.JSON)
 final class ClusterRestoreCommand extends ClusterCommand {
 
     @Parameters(paramLabel = "FILE", description = "A file that 'quorate cluster backup' wrote.")

@@ -26,6 +26,9 @@ import picocli.CommandLine.Option;
         footer = {"  quorate cluster snapshot", "  quorate cluster snapshot --node 2 --json"})
 final class ClusterSnapshotCommand extends ClusterCommand {
 
+    private static final String NO_ADDRESS =
+            "its address for clients is not known; set it with 'cluster move --client-address'";
+
     @Option(names = "--node", paramLabel = "N", description = "Only this node (default: all).")
     private @Nullable String node;
 
@@ -38,6 +41,13 @@ final class ClusterSnapshotCommand extends ClusterCommand {
         int left = members.size();
         for (Member member : members) {
             Json row = new Json().put("node", member.id().value());
+            if (member.clientAddress().isEmpty()) {
+                failed = true;
+                table.row(member.id(), "-", NO_ADDRESS);
+                rows.add(row.put("error", NO_ADDRESS));
+                left--;
+                continue;
+            }
             try (KvAdmin admin = KvAdmin.create(endpoints().configForShare(left--))) {
                 long position = admin.snapshotAt(member.clientAddress());
                 table.row(member.id(), position, "");
@@ -65,7 +75,7 @@ final class ClusterSnapshotCommand extends ClusterCommand {
                 throw new UsageException("node " + id + " is not a member");
             }
         }
-        members.removeIf(member -> member.clientAddress().isEmpty());
+
         return members;
     }
 }

@@ -11,10 +11,12 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
+import picocli.CommandLine.IExecutionStrategy;
 import picocli.CommandLine.IParameterExceptionHandler;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Model.CommandSpec;
@@ -45,6 +47,7 @@ public final class CommandRunner {
         line.registerConverter(Path.class, new Paths());
         line.setParameterExceptionHandler(new ParseErrors());
         line.setExecutionExceptionHandler(new Failures());
+        line.setExecutionStrategy(new CheckingOptions());
         return line;
     }
 
@@ -54,6 +57,22 @@ public final class CommandRunner {
         @Override
         public Path convert(String text) {
             return path(text);
+        }
+    }
+
+    private static final class CheckingOptions implements IExecutionStrategy {
+        @Override
+        public int execute(ParseResult parsed) {
+            Integer help = CommandLine.executeHelpRequest(parsed);
+            if (help != null) {
+                return help;
+            }
+            List<CommandLine> commands = parsed.asCommandLineList();
+            GivenOptions given =
+                    GivenOptions.of(commands.get(commands.size() - 1).getCommandSpec());
+            given.keepRepeatedFlags();
+            given.warnAboutIgnored();
+            return new CommandLine.RunLast().execute(parsed);
         }
     }
 
@@ -139,10 +158,16 @@ public final class CommandRunner {
                             .orElse(failure);
         }
         print(failure, command, CommonOptions.isSet(spec, CommonOptions.JSON), known);
-        if (CommonOptions.isSet(spec, CommonOptions.VERBOSE)) {
+        if (isVerbose(spec)) {
             thrown.printStackTrace(command.getErr());
         }
         return failure.exit();
+    }
+
+    /** Whether {@code --verbose} is set for a command, or for a group above it. */
+    private static boolean isVerbose(CommandSpec command) {
+        return CommonOptions.isSet(command, CommonOptions.VERBOSE)
+                || (command.parent() != null && isVerbose(command.parent()));
     }
 
     /** Prints a failure on standard error, and with {@code --json} also on standard output. */

@@ -38,7 +38,7 @@ public final class ConfigFiles {
     }
 
     public static void printWarnings(List<String> warnings, PrintWriter to) {
-        warnings.forEach(warning -> to.println("warning: " + warning));
+        warnings.forEach(warning -> Warning.print(to, warning));
     }
 
     /**

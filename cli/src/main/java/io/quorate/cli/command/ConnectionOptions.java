@@ -1,12 +1,14 @@
 package io.quorate.cli.command;
 
 import io.quorate.kv.client.KvClientConfig;
+import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
@@ -93,6 +95,12 @@ final class ConnectionOptions {
             description = "Sends the token to other machines even without TLS.")
     boolean plainToken;
 
+    /** Whether an option of a command is one of these. */
+    static boolean includes(OptionSpec option) {
+        return option.userObject() instanceof Field field
+                && field.getDeclaringClass().equals(ConnectionOptions.class);
+    }
+
     boolean namesCluster() {
         return !endpoints.isEmpty() || directory != null;
     }
@@ -101,13 +109,14 @@ final class ConnectionOptions {
         return tls || tlsTrust != null || tlsCertificate != null || tlsKey != null;
     }
 
-    boolean isAnyGiven() {
+    /** Whether any option was given, other than the protocol that applies anyway. */
+    boolean isAnyGiven(String usualProtocol) {
         return namesCluster()
                 || timeoutSeconds != null
                 || isTlsGiven()
                 || tokenFile != null
                 || plainToken
-                || !protocol.equals(KvClientConfig.DEFAULT_PROTOCOL);
+                || !protocol.equals(usualProtocol);
     }
 
     /** The value of {@code --timeout}; empty if it was not given. */

@@ -5,12 +5,14 @@ import io.quorate.kv.client.KvAdmin;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientConfig;
 import io.quorate.server.config.ShellWord;
+import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
 
 /**
  * Creates the clients of a command that calls a cluster. As a picocli mixin it brings the {@link
@@ -23,6 +25,10 @@ public final class Endpoints {
     public interface AskedByNameOnly {}
 
     @Mixin private ConnectionOptions options = new ConnectionOptions();
+
+    /** Set by picocli. */
+    @Spec(Spec.Target.MIXEE)
+    private @Nullable CommandSpec command;
 
     private final SharedTimeout time = new SharedTimeout();
 
@@ -44,7 +50,9 @@ public final class Endpoints {
 
     /** Creates the mixin for one line of a shell that was opened with these endpoints. */
     public Endpoints forShellLine() {
-        return new Endpoints(this);
+        Endpoints line = new Endpoints(this);
+        line.options.protocol = protocol();
+        return line;
     }
 
     /** The endpoints in effect: those of the shell for one of its lines, otherwise these. */
@@ -69,9 +77,10 @@ public final class Endpoints {
         return options.namesCluster();
     }
 
-    /** Whether any connection option was given. */
+    /** Whether any connection option was given; in a shell, whether its line has one. */
     public boolean isGiven() {
-        return options.isAnyGiven();
+        return options.isAnyGiven(
+                shell == null ? KvClientConfig.DEFAULT_PROTOCOL : shell.protocol());
     }
 
     public String protocol() {
@@ -150,6 +159,11 @@ public final class Endpoints {
     private KvClientConfig configWith(Duration timeout) {
         Credentials credentials = new Credentials(options, target().folder(), System.getenv());
         List<String> endpoints = target().endpoints();
+        if (lastConfig == null && command != null) {
+            PrintWriter err = command.commandLine().getErr();
+            ConfigFiles.printWarnings(Variables.misspelled(System.getenv(), command), err);
+            ConfigFiles.printWarnings(UsageException.ifInvalid(credentials::warnings), err);
+        }
         lastConfig =
                 UsageException.ifInvalid(
                         () ->

@@ -1,6 +1,5 @@
 package io.quorate.cli.command;
 
-import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -61,6 +60,9 @@ public final class HelpText {
 
     /** The description of an option, with its default as it would be typed. */
     public static String[] description(CommandSpec command, OptionSpec option) {
+        if (InheritedOptions.isUnused(command, option)) {
+            return new String[] {"Accepted, but without effect here."};
+        }
         boolean isNamed = command.userObject() instanceof Endpoints.AskedByNameOnly;
         return Arrays.stream(option.description())
                 .map(line -> withList(option, line))
@@ -102,8 +104,11 @@ public final class HelpText {
         List<OptionSpec> own = new ArrayList<>();
         List<OptionSpec> connection = new ArrayList<>();
         List<OptionSpec> common = new ArrayList<>();
+        List<String> unused = new ArrayList<>();
         for (OptionSpec option : help.commandSpec().options()) {
-            if (isConnectionOption(option)) {
+            if (InheritedOptions.isUnused(help.commandSpec(), option)) {
+                unused.add(option.longestName());
+            } else if (ConnectionOptions.includes(option)) {
                 connection.add(option);
             } else {
                 (COMMON.contains(option.longestName()) ? common : own).add(option);
@@ -112,12 +117,25 @@ public final class HelpText {
         boolean isAlone = own.isEmpty() && connection.isEmpty();
         return group(help, "", own)
                 + group(help, "%nConnection options:%n", connection)
-                + group(help, isAlone ? "" : "%nCommon options:%n", common);
+                + group(help, isAlone ? "" : "%nCommon options:%n", common)
+                + listOfUnused(help, unused);
     }
 
-    private static boolean isConnectionOption(OptionSpec option) {
-        return option.userObject() instanceof Field field
-                && field.getDeclaringClass().equals(ConnectionOptions.class);
+    private static String listOfUnused(Help help, List<String> names) {
+        if (names.isEmpty()) {
+            return "";
+        }
+        StringBuilder text =
+                new StringBuilder(String.format("%nAccepted, but without effect here:%n"));
+        StringBuilder line = new StringBuilder(" ");
+        for (String name : names) {
+            if (line.length() + name.length() >= help.commandSpec().usageMessage().width()) {
+                text.append(line).append(System.lineSeparator());
+                line = new StringBuilder(" ");
+            }
+            line.append(' ').append(name);
+        }
+        return text.append(line).append(System.lineSeparator()).toString();
     }
 
     private static String group(Help help, String heading, List<OptionSpec> options) {

@@ -4,21 +4,14 @@ import java.io.PrintWriter;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Shows progress on standard error. On a terminal it redraws one line; elsewhere it prints a new
- * line every few seconds.
- */
+/** Shows progress by redrawing one line on standard error. A file or a pipe gets nothing. */
 public final class ProgressLine {
 
     /** The value for a total that is unknown. */
     public static final long UNKNOWN = -1;
 
-    private static final long EVERY_NANOS_ON_TERMINAL = TimeUnit.MILLISECONDS.toNanos(200);
-    private static final long EVERY_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long EVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final int BAR = 30;
-
-    /** The launcher script sets this property if standard error is a terminal. */
-    private static final String TERMINAL = "quorate.terminal";
 
     private final PrintWriter err;
     private final boolean terminal;
@@ -26,14 +19,14 @@ public final class ProgressLine {
     private final long beginNanos = System.nanoTime();
     private long shownNanos = beginNanos - EVERY_NANOS;
     private long firstDone = -1;
-    private long shownDone = -1;
+
     private int width;
 
     /**
      * @param unit what is counted, in the plural, such as {@code bytes}
      */
     public ProgressLine(PrintWriter err, String unit) {
-        this(err, unit, Boolean.getBoolean(TERMINAL));
+        this(err, unit, Terminal.showsProgress());
     }
 
     public ProgressLine(PrintWriter err, String unit, boolean terminal) {
@@ -48,9 +41,9 @@ public final class ProgressLine {
         if (firstDone < 0) {
             firstDone = done;
         }
-        if (now - shownNanos >= (terminal ? EVERY_NANOS_ON_TERMINAL : EVERY_NANOS)) {
+        if (terminal && now - shownNanos >= EVERY_NANOS) {
             shownNanos = now;
-            shownDone = done;
+
             show(line(done, all, now - beginNanos, suffix));
         }
     }
@@ -73,7 +66,7 @@ public final class ProgressLine {
                         Amount.unit(all, unit),
                         speed,
                         suffix);
-        int bar = terminal ? Math.max(0, Math.min(BAR, widthMax() - figures.length() - 2)) : BAR;
+        int bar = Math.max(0, Math.min(BAR, widthMax() - figures.length() - 2));
         int full = (int) Math.round(share * bar);
         return "[" + "#".repeat(full) + ".".repeat(bar - full) + "]" + figures;
     }
@@ -84,19 +77,15 @@ public final class ProgressLine {
     }
 
     private void show(String line) {
-        if (terminal) {
-            String shown = line.substring(0, Math.min(line.length(), widthMax()));
-            width = Math.max(width, shown.length());
-            err.print("\r" + shown + " ".repeat(width - shown.length()));
-            err.flush();
-        } else {
-            err.println(line);
-        }
+        String shown = line.substring(0, Math.min(line.length(), widthMax()));
+        width = Math.max(width, shown.length());
+        err.print("\r" + shown + " ".repeat(width - shown.length()));
+        err.flush();
     }
 
     /** Erases the progress line, so that another message can be printed in its place. */
     public void clear() {
-        if (terminal && width > 0) {
+        if (width > 0) {
             err.print("\r" + " ".repeat(width) + "\r");
             width = 0;
         }
@@ -104,10 +93,8 @@ public final class ProgressLine {
 
     /** Shows the final progress, and ends the line. */
     public void end(long done, long all) {
-        if (terminal || done != shownDone) {
-            show(line(done, all, System.nanoTime() - beginNanos, ""));
-        }
         if (terminal) {
+            show(line(done, all, System.nanoTime() - beginNanos, ""));
             err.println();
         }
     }

@@ -11,6 +11,11 @@ public final class Terminal {
         return out instanceof StandardOutput && Boolean.getBoolean("quorate.terminal.output");
     }
 
+    /** Whether standard error is a terminal. Progress is shown only there. */
+    public static boolean showsProgress() {
+        return Boolean.getBoolean("quorate.terminal");
+    }
+
     /** The width of the terminal, or 80 if it is unknown. */
     public static int columns() {
         int columns = Integer.getInteger("quorate.columns", 0);

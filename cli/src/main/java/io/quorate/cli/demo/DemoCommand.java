@@ -4,6 +4,7 @@ import io.quorate.cli.command.BaseCommand;
 import io.quorate.cli.command.CommandRunner;
 import io.quorate.cli.command.EndedByShutdown;
 import io.quorate.cli.command.ExitCode;
+import io.quorate.cli.command.GivenOptions;
 import io.quorate.cli.command.UsageException;
 import java.io.IOException;
 import picocli.CommandLine.Command;
@@ -35,7 +36,13 @@ public final class DemoCommand extends BaseCommand {
 
     @Override
     public Integer call() throws IOException {
+        GivenOptions given = GivenOptions.of(spec);
+        options.takePartsFromSets(given);
         options.validate();
+        if (options.ops == 0) {
+            given.ignore(
+                    "with --ops 0", "--workload", "--seed", "--kill-leader", "--json", "--output");
+        }
         Demo demo = new Demo(options, err());
         try {
             return EndedByShutdown.run(() -> run(demo));

@@ -1,9 +1,11 @@
 package io.quorate.cli.demo;
 
+import io.quorate.cli.command.GivenOptions;
 import io.quorate.cli.command.ProtocolNames;
 import io.quorate.cli.command.UsageException;
 import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.protocol.KvProtocol;
+import io.quorate.server.config.Part;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;
@@ -82,6 +84,28 @@ final class DemoOptions {
 
     @Option(names = "--set", paramLabel = "KEY=VALUE", description = "Overrides a config key.")
     List<String> sets = new ArrayList<>();
+
+    /** Takes the parts that {@code --set} chooses, so that the report names those that have run. */
+    void takePartsFromSets(GivenOptions given) {
+        engine = chosen(Part.ENGINE, "--engine", engine, given);
+        transport = chosen(Part.TRANSPORT, "--transport", transport, given);
+        storage = chosen(Part.STORAGE, "--storage", storage, given);
+        store = chosen(Part.STORE, "--store", store, given);
+    }
+
+    private String chosen(Part part, String option, String value, GivenOptions given) {
+        String chosen = value;
+        for (String set : sets) {
+            String[] sides = set.split("=", 2);
+            if (sides.length == 2 && sides[0].strip().equals(part.key())) {
+                chosen = sides[1].strip();
+            }
+        }
+        if (!chosen.equals(value)) {
+            given.ignore("with --set " + part.key(), option);
+        }
+        return chosen;
+    }
 
     void validate() {
         if (nodes < 1 || nodes > 99) {

@@ -1,5 +1,6 @@
 package io.quorate.cli.kv;
 
+import io.quorate.api.Bytes;
 import io.quorate.api.ReadMode;
 import io.quorate.cli.command.CommandRunner;
 import io.quorate.kv.KvOperation;
@@ -8,31 +9,43 @@ import io.quorate.kv.OutcomeUnknownException;
 import io.quorate.kv.Transaction;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvSession;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
- * Writes entries in order, in batches of one transaction each. One batch is in flight while the
- * next is filled.
+ * Writes entries in order, in batches. One batch is in flight while the next is filled. The entries
+ * of a batch are one transaction, except those that expire, each of which needs its own call.
  */
 final class BatchWriter implements AutoCloseable {
-
     private static final int ENTRIES_MAX = 1_000;
 
     /** The size limit of a batch. A larger entry gets a batch of its own. */
     private static final long BYTES_MAX = 64 << 10;
 
+    /** The numbers of entries that were written, and that were not because they had expired. */
+    record Counts(long written, long expired) {}
+
+    private record Place(String family, Bytes key) {}
+
     private final KvClient client;
     private final KvSession session;
     private final Set<String> families;
-    private final List<Mutation> next = new ArrayList<>();
+
+    /** The last entry of each key, since the calls of a batch may take effect in any order. */
+    private final Map<Place, EntryLine> next = new LinkedHashMap<>();
+
     private long nextBytes;
-    private CompletableFuture<Long> sent = CompletableFuture.completedFuture(0L);
+    private List<CompletableFuture<Long>> sent = List.of();
     private long count;
+    private long expired;
 
     /** The number of entries that have been sent, including the batch in flight. */
     private long sentCount;
@@ -50,11 +63,15 @@ final class BatchWriter implements AutoCloseable {
         if (families.add(entry.family())) {
             create(entry.family());
         }
+        if (entry.expiresAt().filter(at -> !at.isAfter(Instant.now())).isPresent()) {
+            expired++;
+            return;
+        }
         long bytes = (long) entry.key().size() + entry.value().size();
         if (next.size() == ENTRIES_MAX || nextBytes + bytes > BYTES_MAX) {
             send();
         }
-        next.add(new Mutation.Put(entry.family(), entry.key(), entry.value()));
+        next.put(new Place(entry.family(), entry.key()), entry);
         nextBytes += bytes;
         count++;
     }
@@ -70,8 +87,9 @@ final class BatchWriter implements AutoCloseable {
 
     private void awaitSent() {
         try {
-            sent.join();
+            CompletableFuture.allOf(sent.toArray(new CompletableFuture<?>[0])).join();
         } catch (CompletionException e) {
+            written += sent.stream().filter(call -> !call.isCompletedExceptionally()).count();
             throw written == 0 ? e : partiallyDone(e);
         }
         written = sentCount;
@@ -79,19 +97,36 @@ final class BatchWriter implements AutoCloseable {
 
     private void send() {
         awaitSent();
-        if (!next.isEmpty()) {
-            sent = session.commit(Transaction.blind(next.toArray(new Mutation[0])));
-            sentCount = count;
-            next.clear();
-            nextBytes = 0;
+        List<CompletableFuture<Long>> calls = new ArrayList<>();
+        List<Mutation> lasting = new ArrayList<>();
+        for (EntryLine entry : next.values()) {
+            entry.expiresAt()
+                    .ifPresentOrElse(
+                            at -> calls.add(putUntil(at, entry)),
+                            () ->
+                                    lasting.add(
+                                            new Mutation.Put(
+                                                    entry.family(), entry.key(), entry.value())));
         }
+        if (!lasting.isEmpty()) {
+            calls.add(session.commit(Transaction.blind(lasting.toArray(new Mutation[0]))));
+        }
+        sent = calls;
+        sentCount = count;
+        next.clear();
+        nextBytes = 0;
     }
 
-    /** Sends the last batch, waits for it, and returns the total number of entries. */
-    long end() {
+    private CompletableFuture<Long> putUntil(Instant deadline, EntryLine entry) {
+        long millis = Math.max(1, Duration.between(Instant.now(), deadline).toMillis());
+        return session.put(entry.family(), entry.key(), entry.value(), Duration.ofMillis(millis));
+    }
+
+    /** Sends the last batch, and waits for it. */
+    Counts end() {
         send();
-        send();
-        return count;
+        awaitSent();
+        return new Counts(count, expired);
     }
 
     private OutcomeUnknownException partiallyDone(CompletionException failure) {

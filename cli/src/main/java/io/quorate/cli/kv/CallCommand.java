@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.ReadMode;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.UsageException;
+import io.quorate.cli.command.Uses;
 import io.quorate.kv.ProgramCall;
 import io.quorate.server.json.Json;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import picocli.CommandLine.Parameters;
             "  quorate kv call rate-limit alice 10 60000",
             "  quorate kv call --read-only ttl left default session-7 --json"
         })
+@Uses({Uses.CONNECTION, Uses.JSON, KvCommand.FAMILY, KvCommand.HEX})
 final class CallCommand extends KvCommand {
 
     @Parameters(index = "0", paramLabel = "PROGRAM")

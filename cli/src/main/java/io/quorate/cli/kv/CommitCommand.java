@@ -1,6 +1,7 @@
 package io.quorate.cli.kv;
 
 import io.quorate.cli.command.UsageException;
+import io.quorate.cli.command.Uses;
 import io.quorate.kv.Transaction;
 import io.quorate.kv.client.Committed;
 import io.quorate.kv.client.KvClient;
@@ -32,6 +33,7 @@ import picocli.CommandLine.Parameters;
                     + " escapes \\n, \\t, \\\" and \\\\, and \\xHH for any byte. # begins a comment."
         },
         footer = "  quorate kv commit transfer.txt --json")
+@Uses({Uses.CONNECTION, Uses.JSON, KvCommand.FAMILY, KvCommand.HEX})
 final class CommitCommand extends KvCommand {
 
     @Parameters(index = "0", paramLabel = "FILE")
@@ -39,9 +41,16 @@ final class CommitCommand extends KvCommand {
 
     @Override
     public Integer call() {
-        Transaction transaction = TransactionFile.read(file, kv.columnFamily(), kv::bytes);
+        TransactionFile parsed = TransactionFile.read(file, kv.columnFamily(), kv::bytes);
+        Transaction transaction = parsed.transaction();
         if (kv.transaction().isPresent()) {
             throw new UsageException("a transaction has begun; 'commit' alone ends it");
+        }
+        if (!parsed.usesFirstFamily()) {
+            kv.given().ignore("on " + file + ", which names its column families", FAMILY);
+        }
+        if (transaction.readVersion().isPresent() && transaction.reads().isEmpty()) {
+            kv.warn(file + ": read-version has no effect without read or read-range");
         }
         CommitPrinter printer = new CommitPrinter(kv.json(), kv.out(), kv.err());
         return printer.run(() -> kv.write(client -> commit(client, transaction)));

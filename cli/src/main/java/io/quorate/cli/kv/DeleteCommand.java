@@ -1,5 +1,6 @@
 package io.quorate.cli.kv;
 
+import io.quorate.cli.command.Uses;
 import io.quorate.kv.KvOperation;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -9,6 +10,7 @@ import picocli.CommandLine.Parameters;
         name = "delete",
         description = "Removes a key, whether or not it exists.",
         footer = "  quorate kv delete greeting")
+@Uses({Uses.CONNECTION, Uses.JSON, KvCommand.FAMILY, KvCommand.HEX})
 final class DeleteCommand extends KvCommand {
 
     @Parameters(index = "0", paramLabel = "KEY")

@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.cli.command.CommandRunner;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.UsageException;
+import io.quorate.cli.command.Uses;
 import io.quorate.kv.Mutation;
 import io.quorate.kv.Transaction;
 import io.quorate.kv.client.KvClient;
@@ -29,6 +30,7 @@ import picocli.CommandLine.Parameters;
             "  quorate kv delete-range user-a user-b",
             "  quorate kv delete-range --all --in-parts"
         })
+@Uses({Uses.CONNECTION, Uses.JSON, KvCommand.FAMILY, KvCommand.HEX})
 final class DeleteRangeCommand extends KvCommand {
 
     @Parameters(index = "0", paramLabel = "BEGIN", arity = "0..1")

@@ -1,22 +1,31 @@
 package io.quorate.cli.kv;
 
+import io.quorate.api.Bytes;
 import io.quorate.api.ReadMode;
 import io.quorate.cli.backup.StagedFile;
 import io.quorate.cli.command.Amount;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.ProgressLine;
+import io.quorate.cli.command.Uses;
 import io.quorate.kv.KvEntry;
+import io.quorate.kv.KvStore;
 import io.quorate.kv.RangeQuery;
 import io.quorate.kv.client.KvClient;
+import io.quorate.kv.client.KvClientException;
 import io.quorate.kv.client.KvScan;
+import io.quorate.kv.program.DeadlineQueries;
 import io.quorate.server.json.Json;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,16 +39,19 @@ import picocli.CommandLine.Parameters;
             "Writes keys and values as text, a JSON object on each line, for 'quorate kv import'"
                     + " and other programs.",
             "All are read at one version. Without --cf, it exports every column family."
-                    + " Deadlines and the tables of programs are left out; a backup has them."
+                    + " Keys keep their deadlines. Empty column families and the tables of programs, such as the keys of Redis clients, are left out with a warning; a backup has them."
         },
         footer = {
             "  quorate kv export all.jsonl",
             "  quorate kv export --prefix user- | gzip > users.jsonl.gz"
         })
+@Uses({Uses.CONNECTION, Uses.JSON, KvCommand.FAMILY, KvCommand.HEX})
 final class ExportCommand extends KvCommand {
 
     /** How many entries are written between two checks for a closed output. */
     private static final int CHECKED_ENTRIES = 1_000;
+
+    private static final String REDIS_PROGRAM = "resp";
 
     @Parameters(
             paramLabel = "FILE",
@@ -52,20 +64,26 @@ final class ExportCommand extends KvCommand {
 
     @Mixin private SnapshotVersionOption version = new SnapshotVersionOption();
 
+    private final List<String> warnings = new ArrayList<>();
     private long count;
+    private long uncertain;
 
     @Override
     public Integer call() throws IOException {
         OptionalLong at = version.get();
+        kv.warnInTransaction("an export");
         ProgressLine progress = new ProgressLine(kv.err(), "entries");
         if (file == null) {
-            kv.request(client -> write(client, at, kv.out(), progress));
+            kv.readInParts(client -> write(client, at, kv.out(), progress));
         } else {
             writeTo(file, at, progress);
         }
         progress.end(count, ProgressLine.UNKNOWN);
+        warnings.forEach(kv::warn);
         if (file != null) {
-            kv.printDone(new Json().put("entries", count), Amount.of(count, "entries"));
+            kv.printDone(
+                    new Json().put("entries", count).put("warnings", warnings),
+                    Amount.of(count, "entries"));
         }
         return ExitCode.DONE;
     }
@@ -73,33 +91,97 @@ final class ExportCommand extends KvCommand {
     private void writeTo(Path file, OptionalLong at, ProgressLine progress) throws IOException {
         try (StagedFile staged = new StagedFile(file)) {
             PrintWriter out = new PrintWriter(staged.out(), false, StandardCharsets.UTF_8);
-            kv.request(client -> write(client, at, out, progress));
+            kv.readInParts(client -> write(client, at, out, progress));
             staged.publish();
         }
     }
 
     private long write(KvClient client, OptionalLong at, PrintWriter out, ProgressLine progress) {
-        long read = at.orElseGet(() -> client.readVersion(ReadMode.LINEARIZABLE).join());
         List<String> families =
-                kv.isFamilyGiven()
-                        ? List.of(kv.columnFamily())
-                        : client.columnFamilies(ReadMode.LINEARIZABLE).join();
+                kv.chosenFamily()
+                        .map(List::of)
+                        .orElseGet(() -> client.columnFamilies(ReadMode.LINEARIZABLE).join());
+        ExportDeadlines deadlines =
+                checkPrograms(client)
+                        ? ExportDeadlines.read(client, families, kv.bytes(prefix), at)
+                        : ExportDeadlines.none(client, at);
         for (String family : families) {
-            RangeQuery query = EntryPrinter.withPrefix(family, kv.bytes(prefix));
-            try (KvScan scan = client.scan(query, OptionalLong.of(read), ReadMode.LINEARIZABLE)) {
-                for (KvEntry entry : scan) {
-                    out.print(new EntryLine(family, entry.key(), entry.value()));
-                    out.print('\n');
-                    count++;
-                    if (count % CHECKED_ENTRIES == 0) {
-                        requireOutput(out);
-                        progress.update(count, ProgressLine.UNKNOWN, "");
-                    }
-                }
+            long before = count;
+            write(client, family, deadlines, out, progress);
+            if (count == before
+                    && isOfEverything()
+                    && !family.equals(KvStore.DEFAULT_COLUMN_FAMILY)) {
+                warnings.add("column family '" + family + "' is left out, since it is empty");
             }
+        }
+        if (uncertain > 0) {
+            warnings.add(
+                    "old deadlines are not kept: %s written after version %s got the present deadline, or none"
+                            .formatted(Amount.of(uncertain, "keys"), deadlines.version()));
         }
         requireOutput(out);
         return count;
+    }
+
+    private void write(
+            KvClient client,
+            String family,
+            ExportDeadlines deadlines,
+            PrintWriter out,
+            ProgressLine progress) {
+        RangeQuery query = EntryPrinter.withPrefix(family, kv.bytes(prefix));
+        OptionalLong at = OptionalLong.of(deadlines.version());
+        try (KvScan scan = client.scan(query, at, ReadMode.LINEARIZABLE)) {
+            for (KvEntry entry : scan) {
+                Optional<Instant> deadline = deadlines.of(family, entry.key());
+                out.print(
+                        new EntryLine(family, entry.key(), entry.value(), deadline)
+                                .json(kv.isHex()));
+                out.print('\n');
+                uncertain += deadlines.isUncertain(family, entry.key()) ? 1 : 0;
+                count++;
+                if (count % CHECKED_ENTRIES == 0) {
+                    requireOutput(out);
+                    progress.update(count, ProgressLine.UNKNOWN, "");
+                }
+            }
+        }
+    }
+
+    private boolean isOfEverything() {
+        return kv.chosenFamily().isEmpty() && prefix.isEmpty();
+    }
+
+    /** Notes the data of programs that the export lacks. Returns whether it can have deadlines. */
+    private boolean checkPrograms(KvClient client) {
+        if (client.status(false).join().getProgramsCount() == 0) {
+            // This node's build has neither programs nor deadlines.
+            return false;
+        }
+        String advice = "; 'quorate cluster backup' saves everything";
+        try {
+            Bytes names =
+                    client.query(DeadlineQueries.programsWithTables(), ReadMode.LINEARIZABLE)
+                            .join();
+            if (kv.chosenFamily().isEmpty()) {
+                names.toUtf8().lines().forEach(name -> warnings.add(leftOut(name) + advice));
+            }
+            return true;
+        } catch (CompletionException e) {
+            if (!(e.getCause() instanceof KvClientException refusal && refusal.isInvalid())) {
+                throw e;
+            }
+            warnings.add(
+                    "deadlines and the tables of programs are left out, if there are any: the node runs an older build, which cannot list them"
+                            + advice);
+            return false;
+        }
+    }
+
+    private static String leftOut(String program) {
+        return program.equals(REDIS_PROGRAM)
+                ? "the keys of Redis clients are left out"
+                : "the tables of program '" + program + "' are left out";
     }
 
     /** Flushes the output, and aborts the export if it cannot be written. */

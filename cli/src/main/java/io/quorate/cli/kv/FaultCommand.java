@@ -60,6 +60,9 @@ final class FaultCommand extends KvCommand {
     @Override
     public Integer call() {
         Fault fault = UsageException.ifInvalid(this::fault);
+        if (probability == 0) {
+            kv.given().ignore("with --probability 0", "--duration");
+        }
         int node = kv.request(client -> client.setFault(fault).join());
         boolean ends = probability == 0 || seconds == 0;
         kv.print(

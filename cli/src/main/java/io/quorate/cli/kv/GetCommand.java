@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.ReadMode;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.UsageException;
+import io.quorate.cli.command.Uses;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvTransaction;
 import io.quorate.server.json.Json;
@@ -30,6 +31,7 @@ import picocli.CommandLine.Parameters;
             "  quorate kv get alice bob",
             "  quorate kv get --prefix user-"
         })
+@Uses({Uses.CONNECTION, Uses.JSON, KvCommand.FAMILY, KvCommand.HEX})
 final class GetCommand extends KvCommand {
 
     @Parameters(paramLabel = "KEY", arity = "1..*")

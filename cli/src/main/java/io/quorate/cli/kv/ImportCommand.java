@@ -1,19 +1,19 @@
 package io.quorate.cli.kv;
 
+import com.google.common.io.CountingInputStream;
 import io.quorate.cli.command.Amount;
-import io.quorate.cli.command.CommandRunner;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.ProgressLine;
 import io.quorate.cli.command.UsageException;
+import io.quorate.cli.command.Uses;
 import io.quorate.kv.client.KvClient;
 import io.quorate.server.json.Json;
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -24,14 +24,17 @@ import picocli.CommandLine.Parameters;
         name = "import",
         description = {
             "Writes the entries of a file that 'quorate kv export' has written.",
+            "With --cf, all go into that column family; they must then come from a single one. Keys keep their deadlines, and those that have expired are left out.",
             "Other keys stay as they are, and missing column families are created. "
                     + "After an error, the lines before the reported one may have been imported: "
                     + "correct the line, and repeat the import."
         },
         footer = {
             "  quorate kv import all.jsonl",
+            "  quorate kv import users.jsonl --cf staging",
             "  gunzip < users.jsonl.gz | quorate kv import --stdin"
         })
+@Uses({Uses.CONNECTION, Uses.JSON, KvCommand.FAMILY})
 final class ImportCommand extends KvCommand {
 
     @Parameters(paramLabel = "FILE", arity = "0..1", description = "The file to import.")
@@ -40,8 +43,6 @@ final class ImportCommand extends KvCommand {
     @Option(names = "--stdin", description = "Reads standard input in place of a file.")
     private boolean stdin;
 
-    private long lines;
-
     @Override
     public Integer call() throws IOException {
         kv.requireNoTransaction("an import");
@@ -49,68 +50,51 @@ final class ImportCommand extends KvCommand {
             throw new UsageException("name a file, or --stdin for standard input");
         }
         if (file == null) {
-            return done(read(kv.input(), "standard input", () -> lines, ProgressLine.UNKNOWN));
+            return read(kv.input(), "standard input", ProgressLine.UNKNOWN);
         }
-        try (FileChannel from = FileChannel.open(file)) {
-            LongSupplier position = () -> position(from);
-            return done(
-                    read(Channels.newInputStream(from), file.toString(), position, from.size()));
-        }
-    }
-
-    private static long position(FileChannel from) {
-        try {
-            return from.position();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    /**
-     * Imports all lines, and returns the number of entries.
-     *
-     * @param position the progress so far, in the same unit as the total {@code all}
-     */
-    private long read(InputStream in, String name, LongSupplier position, long all) {
-        String unit = all == ProgressLine.UNKNOWN ? "lines" : "bytes";
-        ProgressLine progress = new ProgressLine(kv.err(), unit);
-        Runnable onEntry = () -> progress.update(position.getAsLong(), all, "");
-        long count = kv.writeInParts(client -> write(client, in, name, onEntry));
-        progress.end(position.getAsLong(), all);
-        if (count == 0) {
-            throw new UsageException(name + " has no entries: did the export fail?");
-        }
-        return count;
-    }
-
-    private long write(KvClient client, InputStream in, String name, Runnable onEntry) {
-        try (BatchWriter writer = new BatchWriter(client)) {
-            TextLines text = TextLines.of(in);
-            for (String line = next(text); line != null; line = next(text)) {
-                if (!line.isBlank()) {
-                    writer.add(EntryLine.parse(line));
-                    onEntry.run();
-                }
+        boolean isRegular = Files.isRegularFile(file);
+        if (isRegular && kv.chosenFamily().isPresent()) {
+            // A second column family would otherwise be found only after the first is written.
+            try (InputStream in = new FileInputStream(file.toFile())) {
+                new EntryFile(file.toString(), kv.chosenFamily()).read(in, entry -> {});
             }
-            return writer.end();
-        } catch (UsageException e) {
-            throw new UsageException(name + ":" + lines + ": " + e.getMessage());
-        } catch (IOException e) {
-            throw new UncheckedIOException(CommandRunner.message(e), e);
+        }
+        if (Files.notExists(file)) {
+            throw new NoSuchFileException(file.toString());
+        }
+        // The stream of a channel cannot read from a pipe.
+        try (InputStream in = new FileInputStream(file.toFile())) {
+            return read(in, file.toString(), isRegular ? Files.size(file) : ProgressLine.UNKNOWN);
         }
     }
 
-    private @Nullable String next(TextLines text) throws IOException {
-        lines++;
-        String line = text.next();
-        if (line == null) {
-            lines--;
+    private int read(InputStream in, String name, long size) {
+        EntryFile entries = new EntryFile(name, kv.chosenFamily());
+        BatchWriter.Counts counts = kv.writeInParts(client -> write(client, entries, in, size));
+        entries.warnings().forEach(kv::warn);
+        if (counts.expired() > 0) {
+            kv.warn("left out, since already expired: " + Amount.of(counts.expired(), "entries"));
         }
-        return line;
-    }
-
-    private int done(long count) {
-        kv.printDone(new Json().put("entries", count), Amount.of(count, "entries"));
+        kv.printDone(
+                new Json().put("entries", counts.written()).put("expired", counts.expired()),
+                Amount.of(counts.written(), "entries"));
         return ExitCode.DONE;
+    }
+
+    private BatchWriter.Counts write(
+            KvClient client, EntryFile entries, InputStream in, long size) {
+        ProgressLine progress = new ProgressLine(kv.err(), "bytes");
+        CountingInputStream counted = new CountingInputStream(in);
+        try (BatchWriter writer = new BatchWriter(client)) {
+            entries.read(
+                    counted,
+                    entry -> {
+                        writer.add(entry);
+                        progress.update(counted.getCount(), size, "");
+                    });
+            BatchWriter.Counts counts = writer.end();
+            progress.end(counted.getCount(), size);
+            return counts;
+        }
     }
 }

@@ -5,11 +5,13 @@ import io.quorate.cli.command.BaseCommand;
 import io.quorate.cli.command.ByteText;
 import io.quorate.cli.command.CommandRunner;
 import io.quorate.cli.command.Endpoints;
+import io.quorate.cli.command.GivenOptions;
 import io.quorate.cli.command.OutputLostException;
 import io.quorate.cli.command.StandardOutput;
 import io.quorate.cli.command.Subcommands;
 import io.quorate.cli.command.Terminal;
 import io.quorate.cli.command.UsageException;
+import io.quorate.cli.command.Warning;
 import io.quorate.kv.KvStore;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientConfig;
@@ -17,14 +19,15 @@ import io.quorate.kv.client.KvTransaction;
 import io.quorate.server.json.Json;
 import java.io.InputStream;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.ScopeType;
 
 /** {@code quorate kv}: the options, the connection and the output that its subcommands share. */
@@ -48,17 +51,19 @@ import picocli.CommandLine.ScopeType;
         })
 public final class KvCommandGroup extends BaseCommand implements Subcommands.Group {
 
+    private static final String VERBOSE = "--verbose";
+
     @Mixin private Endpoints endpoints = new Endpoints();
 
     @Option(
-            names = "--cf",
+            names = KvCommand.FAMILY,
             paramLabel = "NAME",
             scope = ScopeType.INHERIT,
             description = "The column family (default: ${DEFAULT-VALUE}).")
     private String columnFamily = KvStore.DEFAULT_COLUMN_FAMILY;
 
     @Option(
-            names = "--hex",
+            names = KvCommand.HEX,
             scope = ScopeType.INHERIT,
             description = "Keys and values are given and shown as hexadecimal digits.")
     private boolean hex;
@@ -83,8 +88,38 @@ public final class KvCommandGroup extends BaseCommand implements Subcommands.Gro
         this.shell = shell;
         this.endpoints = settings.endpoints.forShellLine();
         this.columnFamily = shell.family();
-        this.hex = settings.hex;
-        this.json = settings.json;
+    }
+
+    /**
+     * Applies the shell's flags to its line. This follows the parsing, since picocli would turn off
+     * a flag that is on by default.
+     *
+     * @throws UsageException if the line names other servers than the shell
+     */
+    void inherit(KvCommandGroup settings) {
+        hex |= settings.hex;
+        json |= settings.json && !given().has("--output");
+        if (settings.given().has(VERBOSE)) {
+            spec.findOption(VERBOSE).setValue(true);
+        }
+        if (endpoints.isGiven()) {
+            throw new UsageException(
+                    "the options that name the servers are given only once, when the shell is opened");
+        }
+    }
+
+    /** The options that were given to the subcommand that runs, or to this group. */
+    GivenOptions given() {
+        List<CommandLine> commands = spec.commandLine().getParseResult().asCommandLineList();
+        return GivenOptions.of(commands.get(commands.size() - 1).getCommandSpec());
+    }
+
+    void warn(String text) {
+        Warning.print(err(), text);
+    }
+
+    boolean isHex() {
+        return hex;
     }
 
     /** Opens the connection of a shell. Checks the cluster's name, since the shell may write. */
@@ -121,11 +156,15 @@ public final class KvCommandGroup extends BaseCommand implements Subcommands.Gro
 
     /** Whether {@code --cf} was given. */
     boolean isFamilyGiven() {
-        ParseResult parsed = spec.commandLine().getParseResult();
-        while (parsed != null && !parsed.hasMatchedOption("--cf")) {
-            parsed = parsed.subcommand();
-        }
-        return parsed != null;
+        return given().has(KvCommand.FAMILY);
+    }
+
+    /**
+     * The column family that {@code --cf} names, or else the shell's, unless that is the default.
+     */
+    Optional<String> chosenFamily() {
+        return Optional.of(columnFamily)
+                .filter(name -> isFamilyGiven() || !name.equals(KvStore.DEFAULT_COLUMN_FAMILY));
     }
 
     @Override
@@ -171,6 +210,13 @@ public final class KvCommandGroup extends BaseCommand implements Subcommands.Gro
         }
     }
 
+    /** Warns that {@code what} does not see the writes of the shell's open transaction. */
+    void warnInTransaction(String what) {
+        if (transaction().isPresent()) {
+            warn(what + " is no part of the transaction, and does not see its writes");
+        }
+    }
+
     /** Runs a write, after checking that the nodes belong to the expected cluster. */
     <T> T write(Function<KvClient, T> calls) {
         return request(
@@ -188,14 +234,16 @@ public final class KvCommandGroup extends BaseCommand implements Subcommands.Gro
         return write(calls);
     }
 
+    /** Like {@link #request}, for a read in several calls, each of which gets the full timeout. */
+    <T> T readInParts(Function<KvClient, T> calls) {
+        endpoints.limitEachCall();
+        return request(calls);
+    }
+
     /** Runs a request over a new connection, or over the shell's connection. */
     <T> T request(Function<KvClient, T> calls) {
         if (shell != null) {
-            if (endpoints.isGiven()) {
-                throw new UsageException(
-                        "the options that name the servers are given only once, when the shell"
-                                + " is opened");
-            }
+
             return calls.apply(shell.client());
         }
         try (KvClient client = endpoints.connect()) {

@@ -1,5 +1,6 @@
 package io.quorate.cli.kv;
 
+import io.quorate.cli.command.Uses;
 import io.quorate.kv.RangeQuery;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -10,6 +11,7 @@ import picocli.CommandLine.Parameters;
         name = "list",
         description = "Shows the keys that start with a prefix, all if none is given.",
         footer = "  quorate kv list user- --limit 10")
+@Uses({Uses.CONNECTION, Uses.JSON, KvCommand.FAMILY, KvCommand.HEX})
 final class ListCommand extends KvCommand {
 
     @Parameters(index = "0", paramLabel = "PREFIX", arity = "0..1")

@@ -3,6 +3,7 @@ package io.quorate.cli.kv;
 import io.quorate.api.Bytes;
 import io.quorate.cli.command.OptionValues;
 import io.quorate.cli.command.UsageException;
+import io.quorate.cli.command.Uses;
 import io.quorate.kv.KvOperation;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,6 +25,7 @@ import picocli.CommandLine.Parameters;
             "  quorate kv put logo --from-file logo.png",
             "  date | quorate kv put now --stdin"
         })
+@Uses({Uses.CONNECTION, Uses.JSON, KvCommand.FAMILY, KvCommand.HEX})
 final class PutCommand extends KvCommand {
 
     /** Larger than any request that a server accepts. */

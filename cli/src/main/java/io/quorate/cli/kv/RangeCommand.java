@@ -1,5 +1,6 @@
 package io.quorate.cli.kv;
 
+import io.quorate.cli.command.Uses;
 import io.quorate.kv.RangeQuery;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -15,6 +16,7 @@ import picocli.CommandLine.Parameters;
             "  quorate kv range a z --limit 10 --reverse",
             "  quorate kv range --limit 0 --json"
         })
+@Uses({Uses.CONNECTION, Uses.JSON, KvCommand.FAMILY, KvCommand.HEX})
 final class RangeCommand extends KvCommand {
 
     @Parameters(index = "0", paramLabel = "BEGIN", arity = "0..1")

@@ -3,10 +3,12 @@ package io.quorate.cli.kv;
 import io.quorate.api.Bytes;
 import io.quorate.cli.command.CommandRunner;
 import io.quorate.cli.command.ExitCode;
+import io.quorate.cli.command.Failure;
 import io.quorate.cli.command.Subcommands;
 import io.quorate.cli.command.UsageException;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvTransaction;
+import io.quorate.server.json.Json;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
@@ -14,6 +16,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
+import picocli.CommandLine.IExecutionStrategy;
 
 /**
  * Runs the commands of {@code quorate kv} line by line, over one connection. All reads and writes
@@ -100,7 +103,7 @@ final class Shell implements AutoCloseable {
                 words = LineTokenizer.of(line);
                 isEmpty = isEmpty && words.isEmpty();
             } catch (UsageException e) {
-                err.println("quorate: " + e.getMessage());
+                refuse(e.getMessage());
                 words = null;
             }
             if (words != null && isEnd(words)) {
@@ -120,8 +123,7 @@ final class Shell implements AutoCloseable {
 
     /** Reports empty input as an error: the previous command in the pipeline may have failed. */
     private int empty() {
-        err.println("quorate: the input has no command");
-        return ExitCode.USAGE;
+        return refuse("the input has no command");
     }
 
     private static boolean isEnd(List<String> words) {
@@ -157,9 +159,18 @@ final class Shell implements AutoCloseable {
                 default -> command(words);
             };
         } catch (UsageException e) {
-            err.println("quorate: " + e.getMessage());
-            return ExitCode.USAGE;
+            return refuse(e.getMessage());
         }
+    }
+
+    /** Reports wrong usage, and returns its exit code. */
+    private int refuse(@Nullable String problem) {
+        Failure failure = Failure.of(new UsageException(String.valueOf(problem)));
+        err.println("quorate: " + failure.message());
+        if (settings.json) {
+            out.println(new Json().put("error", failure.json()));
+        }
+        return failure.exit();
     }
 
     private static void requireAlone(List<String> words) {
@@ -188,7 +199,7 @@ final class Shell implements AutoCloseable {
         requireAlone(words);
         requireTransaction();
         transaction = null;
-        out.println("aborted");
+        out.println(settings.json ? new Json().put("aborted", true) : "aborted");
         return ExitCode.DONE;
     }
 
@@ -215,6 +226,9 @@ final class Shell implements AutoCloseable {
             out.print(HELP.replace("COMMANDS", String.join(" ", names)));
             return ExitCode.DONE;
         }
+        if (words.size() > 2) {
+            throw new UsageException("'help' takes one command");
+        }
         CommandLine one = line.getSubcommands().get(words.get(1));
         if (one == null) {
             throw new UsageException("there is no command '" + words.get(1) + "'; see 'help'");
@@ -225,13 +239,21 @@ final class Shell implements AutoCloseable {
 
     /** Creates a parser for one line. */
     CommandLine line() {
-        CommandLine line = new CommandLine(new KvCommandGroup(settings, this));
+        KvCommandGroup group = new KvCommandGroup(settings, this);
+        CommandLine line = new CommandLine(group);
         Subcommands.addAll(line);
         CommandRunner.prepare(line, out, err);
         line.setParameterExceptionHandler(
-                (mistake, words) -> {
-                    err.println("quorate: " + mistake.getMessage() + "; see 'help'");
-                    return ExitCode.USAGE;
+                (mistake, words) -> refuse(mistake.getMessage() + "; see 'help'"));
+        IExecutionStrategy run = line.getExecutionStrategy();
+        line.setExecutionStrategy(
+                parsed -> {
+                    try {
+                        group.inherit(settings);
+                    } catch (UsageException e) {
+                        return refuse(e.getMessage());
+                    }
+                    return run.execute(parsed);
                 });
         return line;
     }

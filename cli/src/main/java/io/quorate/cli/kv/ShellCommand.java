@@ -1,5 +1,6 @@
 package io.quorate.cli.kv;
 
+import io.quorate.cli.command.Uses;
 import java.io.IOException;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -22,6 +23,7 @@ import picocli.CommandLine.Command;
             "  quorate kv shell --cf users --endpoints localhost:50051,localhost:50052",
             "  printf 'begin\\nput a 1\\nput b 2\\ncommit\\n' | quorate kv shell"
         })
+@Uses({Uses.CONNECTION, Uses.JSON, KvCommand.FAMILY, KvCommand.HEX})
 final class ShellCommand extends KvCommand {
 
     @Override

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.PushbackInputStream;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +36,8 @@ final class TextLines {
         byte[] start = all.readNBytes(2);
         all.unread(start);
         Charset encoding = start.length < 2 ? BYTES : encoding(start[0] & 0xFF, start[1] & 0xFF);
-        return new TextLines(new BufferedReader(new InputStreamReader(all, encoding)), encoding);
+        return new TextLines(
+                new BufferedReader(new InputStreamReader(all, encoding.newDecoder())), encoding);
     }
 
     /** UTF-16 starts with a byte order mark, or with an ASCII character of which one byte is 0. */
@@ -52,7 +54,13 @@ final class TextLines {
      * @throws UsageException if it is in another encoding
      */
     @Nullable String next() throws IOException {
-        String line = lines.readLine();
+        String line;
+        try {
+            line = lines.readLine();
+        } catch (CharacterCodingException e) {
+            throw new UsageException(
+                    "this or a later line is not UTF-16, with which the text began: is it cut off?");
+        }
         if (line == null) {
             return null;
         }

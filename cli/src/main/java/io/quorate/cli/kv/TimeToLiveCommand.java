@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.ReadMode;
 import io.quorate.cli.command.Amount;
 import io.quorate.cli.command.ExitCode;
+import io.quorate.cli.command.Uses;
 import io.quorate.kv.client.KvClient;
 import io.quorate.server.json.Json;
 import java.time.Duration;
@@ -16,6 +17,7 @@ import picocli.CommandLine.Parameters;
         name = "ttl",
         description = "Shows the time that a key has left; exit code 1 if it does not exist.",
         footer = {"  quorate kv ttl session-7", "  quorate kv ttl session-7 --json"})
+@Uses({Uses.CONNECTION, Uses.JSON, KvCommand.FAMILY, KvCommand.HEX})
 final class TimeToLiveCommand extends KvCommand {
 
     @Parameters(paramLabel = "KEY")

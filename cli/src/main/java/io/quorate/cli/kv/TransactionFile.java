@@ -24,6 +24,8 @@ final class TransactionFile {
     private final Function<String, Bytes> bytes;
     private OptionalLong readVersion = OptionalLong.empty();
     private String family;
+    private boolean hasNamedFamily;
+    private boolean usesFirstFamily;
     private final List<KeyRange> reads = new ArrayList<>();
     private final List<KeyRange> writeConflicts = new ArrayList<>();
     private final List<Mutation> mutations = new ArrayList<>();
@@ -40,12 +42,15 @@ final class TransactionFile {
      * @param bytes converts a key or value to its bytes
      * @throws UsageException that names the file and the line of a mistake
      */
-    static Transaction read(Path file, String family, Function<String, Bytes> bytes) {
+    static TransactionFile read(Path file, String family, Function<String, Bytes> bytes) {
         TransactionFile parsed = new TransactionFile(family, bytes);
         try (InputStream in = Files.newInputStream(file)) {
             byte[] content = PutCommand.read(in, file.toString()).toByteArray();
             parsed.parse(file, TextLines.of(new ByteArrayInputStream(content)));
-            return parsed.transaction();
+            // Checks the transaction as a whole, while its mistakes can be given the name of the
+            // file.
+            parsed.transaction();
+            return parsed;
         } catch (IOException e) {
             throw new UsageException("cannot read " + CommandRunner.message(e));
         } catch (KvException e) {
@@ -68,7 +73,12 @@ final class TransactionFile {
         }
     }
 
-    private Transaction transaction() {
+    /** Whether the file has a read or a write before its first line {@code cf}. */
+    boolean usesFirstFamily() {
+        return usesFirstFamily;
+    }
+
+    Transaction transaction() {
         return new Transaction(readVersion, reads, writeConflicts, mutations);
     }
 
@@ -77,8 +87,10 @@ final class TransactionFile {
             return;
         }
         String verb = words.get(0);
+        hasNamedFamily |= verb.equals("cf");
+        usesFirstFamily |= !hasNamedFamily && !verb.equals("read-version");
         switch (verb) {
-            case "read-version" -> readVersion = OptionalLong.of(version(only(words)));
+            case "read-version" -> setReadVersion(version(only(words)));
             case "cf" -> family = only(words);
             case "read" -> reads.add(KeyRange.point(family, bytes.apply(only(words))));
             case "read-range" -> reads.add(range(words));
@@ -106,6 +118,15 @@ final class TransactionFile {
                                     + " write-conflict, put, delete, delete-range, put-stamped-key,"
                                     + " put-stamped-value");
         }
+    }
+
+    private void setReadVersion(long version) {
+        if (readVersion.orElse(version) != version) {
+            throw new UsageException(
+                    "a transaction has one read-version, and an earlier line gave "
+                            + readVersion.getAsLong());
+        }
+        readVersion = OptionalLong.of(version);
     }
 
     private static String only(List<String> words) {

@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.cli.command.EndedByShutdown;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.UsageException;
+import io.quorate.cli.command.Uses;
 import io.quorate.kv.KvChange;
 import io.quorate.kv.client.KvWatch;
 import io.quorate.server.json.Json;
@@ -24,6 +25,7 @@ import picocli.CommandLine.Parameters;
                     + " changes are no longer kept."
         },
         footer = "  quorate kv watch user- --from 1 --json")
+@Uses({Uses.CONNECTION, Uses.JSON, KvCommand.FAMILY, KvCommand.HEX})
 final class WatchCommand extends KvCommand {
 
     @Parameters(index = "0", paramLabel = "PREFIX", arity = "0..1")
@@ -43,6 +45,7 @@ final class WatchCommand extends KvCommand {
         if (limit != null && limit < 1) {
             throw new UsageException("--limit " + limit + " is less than 1");
         }
+        kv.warnInTransaction("a watch");
         long changesMax = limit == null ? Long.MAX_VALUE : limit;
         Bytes start = kv.bytes(prefix);
         return kv.request(

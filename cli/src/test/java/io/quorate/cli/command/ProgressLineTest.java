@@ -12,25 +12,23 @@ class ProgressLineTest {
     private final PrintWriter err = new PrintWriter(written);
 
     @Test
-    void shownProgressIsNotRepeatedAtTheEnd() {
+    void aPipeGetsNoProgress() {
         ProgressLine progress = new ProgressLine(err, "bytes", false);
-        progress.update(700, 700, "");
+        progress.update(350, 700, "");
+        progress.clear();
         progress.end(700, 700);
-        assertThat(written.toString().lines())
-                .containsExactly("[##############################] 100 % 700 of 700 bytes");
+        assertThat(written.toString()).isEmpty();
     }
 
     @Test
     void finalProgressIsShownEvenAMomentAfterAnother() {
-        ProgressLine progress = new ProgressLine(err, "bytes", false);
+        ProgressLine progress = new ProgressLine(err, "bytes", true);
         progress.update(350, 700, "");
         progress.update(600, 700, "");
         progress.end(700, 700);
-        assertThat(written.toString().lines())
-                .hasSize(2)
-                .first()
-                .isEqualTo("[###############...............]  50 % 350 of 700 bytes");
-        assertThat(written.toString()).contains("100 % 700 of 700 bytes, ");
+        assertThat(written.toString())
+                .startsWith("\r[###############...............]  50 % 350 of 700 bytes\r")
+                .contains("100 % 700 of 700 bytes, ");
     }
 
     @Test

@@ -67,6 +67,36 @@ class ShellTest extends StandaloneNode {
     }
 
     @Test
+    void theChosenColumnFamilyAppliesToImportsAndExports() throws IOException {
+        Path file = Files.writeString(directory.resolve("one"), "{\"key\":\"a\",\"value\":\"1\"}");
+        Cli cli = piped("put a live", "use staging", "import " + file, "export");
+        assertThat(cli.lines())
+                .hasSize(3)
+                .endsWith("{\"cf\":\"staging\",\"key\":\"a\",\"value\":\"1\"}");
+        assertThat(kv("get", "a").lines()).containsExactly("live");
+    }
+
+    @Test
+    void aFlagOfTheShellStaysOnIfALineRepeatsIt() throws IOException {
+        Cli cli =
+                piped(
+                        settings("--hex", "--json"),
+                        "put 61 62 --hex --json",
+                        "begin",
+                        "abort",
+                        "use");
+        assertThat(cli.lines()).hasSize(3).allMatch(line -> line.startsWith("{"));
+        assertThat(kv("get", "a").lines()).containsExactly("b");
+    }
+
+    @Test
+    void aTransactionTakesNoOtherServers() throws IOException {
+        Cli cli = piped("begin", "put a 1 --endpoints localhost:1", "commit");
+        assertThat(cli.exit()).isEqualTo(2);
+        assertThat(kv("list").out()).isEmpty();
+    }
+
+    @Test
     void anImportIsNoPartOfATransaction() throws IOException {
         Path file = directory.resolve("one.jsonl");
         Files.writeString(file, "{\"key\":\"a\",\"value\":\"1\"}\n");

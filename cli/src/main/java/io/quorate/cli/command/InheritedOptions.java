@@ -1,0 +1,38 @@
+package io.quorate.cli.command;
+
+import java.lang.reflect.AnnotatedElement;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+/** Finds the options that a command inherits from its group, and does not {@linkplain Uses use}. */
+final class InheritedOptions {
+
+    private InheritedOptions() {}
+
+    static List<OptionSpec> unused(CommandSpec command) {
+        return command.options().stream().filter(option -> isUnused(command, option)).toList();
+    }
+
+    static boolean isUnused(CommandSpec command, OptionSpec option) {
+        String name = ConnectionOptions.includes(option) ? Uses.CONNECTION : option.longestName();
+        return option.inherited()
+                && declaration(command)
+                        .filter(uses -> !List.of(uses.value()).contains(name))
+                        .isPresent();
+    }
+
+    /**
+     * The annotation of a command that is a class or a method. A plugin's command may have none.
+     */
+    static Optional<Uses> declaration(CommandSpec command) {
+        Object source = command.userObject();
+        if (source == null) {
+            return Optional.empty();
+        }
+        AnnotatedElement element =
+                source instanceof AnnotatedElement method ? method : source.getClass();
+        return Optional.ofNullable(element.getAnnotation(Uses.class));
+    }
+}
