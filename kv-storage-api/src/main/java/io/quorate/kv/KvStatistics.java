@@ -9,7 +9,7 @@ package io.quorate.kv;
  * @param historyBytes the weight of the history above the oldest version, which the window limits
  * @param conflictSegments how many writes of keys and ranges are checked for conflicts
  * @param sessions how many sessions are open
- * @param timeMillis the group's time, in milliseconds since 1970
+ * @param timeMillis the time of the last command, as Unix time in milliseconds
  * @param size the approximate size of the current keys and values, without old versions
  * @param committed how many transactions were committed since the node opened its store
  * @param aborted how many were refused, because of a conflict or any other reason

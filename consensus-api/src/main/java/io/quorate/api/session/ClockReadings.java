@@ -1,6 +1,7 @@
 package io.quorate.api.session;
 
 import io.quorate.api.NodeId;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -22,8 +23,10 @@ public final class ClockReadings {
     private final LongSupplier wallMillis;
     private final LongSupplier nanoTime;
 
-    /** This node's wall clock at startup, as an offset from the monotonic clock. */
-    private final long ownMillis;
+    /**
+     * This node's wall clock at startup or as last adopted, as an offset from the monotonic clock.
+     */
+    private volatile long ownMillis;
 
     /**
      * The last reading of each peer's wall clock, as an offset from this node's monotonic clock.
@@ -57,6 +60,42 @@ public final class ClockReadings {
         sorted = offsets.values().stream().sorted().toList();
     }
 
+    /** Forgets the clocks of all nodes but these. */
+    public synchronized void retain(Collection<NodeId> peers) {
+        if (offsets.keySet().retainAll(peers)) {
+            sorted = offsets.values().stream().sorted().toList();
+        }
+    }
+
+    /**
+     * Lets the present reading of this node's clock count instead of the one at startup, unless it
+     * is later than {@code latestMillis}.
+     */
+    public void adoptOwnClock(long latestMillis) {
+        long current = currentOffset();
+        if (current + monotonicMillis() <= latestMillis) {
+            ownMillis = current;
+        }
+    }
+
+    /** The number of known clocks, including this node's. */
+    public int count() {
+        return sorted.size() + 1;
+    }
+
+    /**
+     * How far a time is ahead of the present readings of more than half of the known clocks;
+     * negative if it is behind them, and 0 if it is neither.
+     */
+    public long beyondMajorityMillis(long millis) {
+        List<Long> others = sorted;
+        long own = currentOffset();
+        long offset = millis - monotonicMillis();
+        long lower = ranked(others, own, others.size() / 2);
+        long upper = ranked(others, own, (others.size() + 1) / 2);
+        return offset - Math.max(lower, Math.min(offset, upper));
+    }
+
     public boolean knowsOthers() {
         return !sorted.isEmpty();
     }
@@ -70,7 +109,8 @@ public final class ClockReadings {
         return median(isConfirmed() ? currentOffset() : ownMillis) + monotonicMillis();
     }
 
-    private boolean isConfirmed() {
+    /** Whether exactly one other clock is known, and agrees with this node's. */
+    public boolean isConfirmed() {
         List<Long> others = sorted;
         return others.size() == 1 && Math.abs(others.get(0) - currentOffset()) <= WRONG_MILLIS;
     }
@@ -94,9 +134,13 @@ public final class ClockReadings {
 
     private long median(long own) {
         List<Long> others = sorted;
-        int middle = others.size() / 2;
-        long below = middle == 0 ? own : others.get(middle - 1);
-        long above = others.isEmpty() ? own : others.get(middle);
+        return ranked(others, own, others.size() / 2);
+    }
+
+    /** The clock at an index, from 0, in the order of all clocks. */
+    private static long ranked(List<Long> others, long own, int index) {
+        long below = index == 0 ? Long.MIN_VALUE : others.get(index - 1);
+        long above = index == others.size() ? Long.MAX_VALUE : others.get(index);
         return Math.min(Math.max(own, below), above);
     }
 }

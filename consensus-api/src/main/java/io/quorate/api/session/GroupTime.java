@@ -2,6 +2,7 @@ package io.quorate.api.session;
 
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.function.LongUnaryOperator;
 
 /**
  * The timestamp for the commands that this node proposes, in milliseconds since 1970.
@@ -50,5 +51,17 @@ public final class GroupTime implements LongSupplier {
     @Override
     public long getAsLong() {
         return Math.max(sinceSeen(), readings.agreedMillis());
+    }
+
+    /**
+     * The timestamp for a group whose time has an offset from the clocks.
+     *
+     * @param offset returns what to add to the clocks, given how far the group's time is ahead of
+     *     them
+     */
+    public long withOffset(LongUnaryOperator offset) {
+        long continued = sinceSeen();
+        long clocks = readings.agreedMillis();
+        return Math.max(continued, clocks + offset.applyAsLong(continued - clocks));
     }
 }

@@ -153,6 +153,23 @@ class GroupTimeTest {
     }
 
     @Test
+    void timeIsBeyondTheClocksOnlyIfItIsBeyondMostOfThem() {
+        cluster(0, -HOUR);
+        ClockReadings readings = nodes.get(0).readings;
+        assertThat(readings.beyondMajorityMillis(real())).isZero();
+        assertThat(readings.beyondMajorityMillis(real() - HOUR)).isZero();
+        assertThat(readings.beyondMajorityMillis(real() + 7)).isEqualTo(7);
+        assertThat(readings.beyondMajorityMillis(real() - HOUR - 7)).isEqualTo(-7);
+    }
+
+    @Test
+    void clocksOfRemovedNodesDoNotCount() {
+        cluster(0, HOUR, HOUR);
+        nodes.get(0).readings.retain(List.of());
+        assertThat(nodes.get(0).lead()).isEqualTo(real());
+    }
+
+    @Test
     void ofTwoClocksTheLaterOneDoesNotCount() {
         cluster(0, HOUR);
         assertThat(nodes.get(0).lead()).isEqualTo(real());

@@ -24,6 +24,7 @@ final class Layout {
     static final Bytes PACKED_META = Bytes.utf8("a");
 
     static final Bytes META = Bytes.utf8("m");
+    static final Bytes TIME_OFFSET = Bytes.utf8("c");
     static final Bytes FAMILIES = Bytes.utf8("f");
     static final Bytes HISTORY = Bytes.utf8("h");
     static final Bytes PROGRAMS = Bytes.utf8("p");

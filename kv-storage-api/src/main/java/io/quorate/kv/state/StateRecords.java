@@ -43,6 +43,12 @@ final class StateRecords {
         return record(view, Layout.META).map(Meta::decode).orElse(Meta.NEW);
     }
 
+    static TimeOffset timeOffset(KvView view) {
+        return record(view, Layout.TIME_OFFSET)
+                .map(bytes -> TimeOffset.decode(bytes).orElseThrow(() -> Meta.unknownFormat(bytes)))
+                .orElse(TimeOffset.NONE);
+    }
+
     private static Optional<Bytes> record(KvView view, Bytes key) {
         return exist(view) ? view.get(Layout.FAMILY, key) : Optional.empty();
     }

@@ -1,6 +1,8 @@
 package io.quorate.kv.state;
 
+import io.quorate.api.Bytes;
 import io.quorate.kv.KvCommand;
+import io.quorate.kv.KvError;
 import io.quorate.kv.KvOutcome;
 import io.quorate.kv.KvStatistics;
 import io.quorate.kv.KvStore;
@@ -36,6 +38,7 @@ final class StateWriter {
     private volatile KvStatistics statistics;
     private volatile int outdated;
     private volatile boolean upgraded;
+    private volatile TimeOffset timeOffset = TimeOffset.NONE;
     private long committed;
     private long aborted;
 
@@ -73,12 +76,18 @@ final class StateWriter {
         history.load(view);
         sessions.load(view, meta.nowMillis());
         programs.load(view);
+        setTimeOffset(StateRecords.timeOffset(view));
         Invariant.check(
                 meta.hasPrograms() == !programs.used().isEmpty(),
                 "the metadata of the state disagrees with its %d records of programs",
                 programs.used().size());
         programs.publish(meta.nowMillis());
         return meta;
+    }
+
+    private void setTimeOffset(TimeOffset offset) {
+        timeOffset = offset;
+        programs.setTimeOffset(offset.millis());
     }
 
     /** Checks a whole batch before any of it is applied; see {@link VersionedStore#apply}. */
@@ -185,10 +194,24 @@ final class StateWriter {
         @Override
         public KvOutcome onRun(KvCommand.Run run) {
             if (run.program().equals(VersionedStore.UPGRADE)) {
-                history.upgrade(changes);
-                return new KvOutcome.Done(version);
+                return upgrade(run.arguments());
             }
             return programs.run(version, run, sessions.nowMillis(), changes);
+        }
+
+        /** Upgrades the state, and sets the time offset if an argument holds one. */
+        private KvOutcome upgrade(List<Bytes> arguments) {
+            if (!arguments.isEmpty()) {
+                Optional<TimeOffset> offset = TimeOffset.decode(arguments.get(0));
+                if (offset.isEmpty()) {
+                    return new KvOutcome.Rejected(
+                            new KvError.Invalid("the time offset is malformed"));
+                }
+                changes.put(Layout.TIME_OFFSET, offset.get().encode());
+                setTimeOffset(offset.get());
+            }
+            history.upgrade(changes);
+            return new KvOutcome.Done(version);
         }
 
         @Override
@@ -250,7 +273,7 @@ final class StateWriter {
                         history.keptWeight(),
                         history.writes(),
                         sessions.size(),
-                        sessions.nowMillis(),
+                        sessions.nowMillis() - timeOffset.millis(),
                         StoreSize.NONE,
                         committed,
                         aborted);
@@ -272,6 +295,10 @@ final class StateWriter {
     /** As {@link VersionedStore#outdated}. */
     int outdated() {
         return outdated;
+    }
+
+    TimeOffset timeOffset() {
+        return timeOffset;
     }
 
     boolean isUpgraded() {

@@ -48,7 +48,8 @@ public final class VersionedStore {
      * A {@link KvCommand.Run} of this name upgrades the state: from then on the window weighs a put
      * by its own value, so a write needs no read. Clients cannot call it. It has the form of a
      * program call because released builds stop at a program that they lack, but skip an unknown
-     * kind of command. Propose it only once all replicas support it.
+     * kind of command. Propose it only once all replicas support it. With an argument, it also sets
+     * the {@link TimeOffset}.
      */
     public static final ProgramId UPGRADE = new ProgramId(Programs.RESERVED_NAME, 2);
 
@@ -150,7 +151,12 @@ public final class VersionedStore {
 
     /** The group's time, in milliseconds since 1970; 0 if no command was applied. */
     public long timeMillis() {
-        return writer.statistics().timeMillis();
+        return programs.deadlines().timeMillis();
+    }
+
+    /** How far the group's time is ahead of Unix time. */
+    public TimeOffset timeOffset() {
+        return writer.timeOffset();
     }
 
     /** Statistics as of the last {@link #apply}, with the current size. */

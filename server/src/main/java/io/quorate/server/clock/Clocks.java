@@ -5,13 +5,16 @@ import static io.quorate.api.session.ClockReadings.WRONG_MILLIS;
 import io.quorate.api.NodeId;
 import io.quorate.api.session.ClockReadings;
 import io.quorate.api.session.GroupTime;
+import io.quorate.kv.state.TimeOffset;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.peer.PeerDirectory;
+import io.quorate.server.status.ConcernKind;
 import io.quorate.server.status.StatusPart;
 import io.quorate.server.thread.Scheduler;
 import jakarta.inject.Singleton;
+import java.util.Collection;
 import java.util.OptionalLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,7 +27,10 @@ import org.slf4j.LoggerFactory;
 public final class Clocks implements NodeService, StatusPart {
     private static final Logger LOG = LoggerFactory.getLogger(Clocks.class);
 
-    private static final long PERIOD_MILLIS = 5_000;
+    /** The cluster's time is corrected if it differs from the clocks by more than this. */
+    static final long TOLERANCE_MILLIS = 2_000;
+
+    private static final long PERIOD_MILLIS = 1_000;
 
     private final NodeId self;
     private final VersionedStore store;
@@ -35,6 +41,12 @@ public final class Clocks implements NodeService, StatusPart {
 
     /** Whether the clock was wrong at the last comparison. Only the scheduler's thread uses it. */
     private boolean wasWrong;
+
+    /** Whether calls have waited long enough for a correction of the cluster's time. */
+    private volatile boolean correctionIsLate;
+
+    /** Whether the group's time includes the time for which this node was down. */
+    private volatile boolean hasCountedDowntime;
 
     public Clocks(NodeId self, VersionedStore store, PeerDirectory peers, Scheduler scheduler) {
         this.self = self;
@@ -52,13 +64,51 @@ public final class Clocks implements NodeService, StatusPart {
 
     @Override
     public void start() {
-        scheduler.every(PERIOD_MILLIS, time::sample);
+        scheduler.every(PERIOD_MILLIS, this::sample);
+    }
+
+    /** Samples the group's time, and adopts this node's clock unless it would move that time. */
+    private void sample() {
+        readings.adoptOwnClock(clusterMillis() + TOLERANCE_MILLIS);
+        if (readings.knowsOthers()
+                && store.timeMillis() > 0
+                && groupMillis() - time.continued() <= TOLERANCE_MILLIS) {
+            hasCountedDowntime = true;
+        }
+    }
+
+    private long groupMillis() {
+        return groupMillis(store.timeOffset());
+    }
+
+    /**
+     * Clocks that jump ahead while this node runs may be coming back in part. Such a jump moves the
+     * group's time only as far as it exceeds the earlier corrections.
+     */
+    private long groupMillis(TimeOffset offset) {
+        return time.withOffset(
+                leadMillis -> {
+                    long millis = offset.inEffect(leadMillis);
+                    boolean isJump = hasCountedDowntime && millis - leadMillis > WRONG_MILLIS;
+                    return isJump ? offset.smallestMillis() : millis;
+                });
+    }
+
+    /** This node's estimate of the cluster's time: the group's time as Unix time. */
+    public long clusterMillis() {
+        TimeOffset offset = store.timeOffset();
+        return groupMillis(offset) - offset.millis();
+    }
+
+    /** How far the group's time is ahead of Unix time. */
+    public long offsetMillis() {
+        return store.timeOffset().millis();
     }
 
     /** The time for a command that this node proposes, in milliseconds since 1970. */
     public long commandMillis() {
         // Until a program was called, the peers may run a build that reports no clock.
-        return store.programs().used().isEmpty() ? time.getAsLong() : comparedMillis();
+        return store.programs().used().isEmpty() ? groupMillis() : comparedMillis();
     }
 
     /**
@@ -66,14 +116,38 @@ public final class Clocks implements NodeService, StatusPart {
      * compared with a peer's.
      */
     public long comparedMillis() {
-        return awaitsComparison() ? time.continued() : time.getAsLong();
+        return isUncompared() ? time.continued() : groupMillis();
+    }
+
+    /**
+     * Whether a call of a program should wait, because the clocks are not compared yet, or the
+     * cluster's time is about to be corrected.
+     */
+    public boolean awaitsComparison() {
+        return isUncompared() || (!correctionIsLate && gap().isConfirmed());
+    }
+
+    void setCorrectionLate(boolean isLate) {
+        correctionIsLate = isLate;
+    }
+
+    /** Compares the cluster's time with the clocks as they are now. */
+    TimeGap gap() {
+        long cluster = clusterMillis();
+        long ahead = readings.beyondMajorityMillis(cluster);
+        return new TimeGap(ahead, cluster - ahead, readings.ownMillis(), readings.count());
+    }
+
+    /** Forgets the clocks of all nodes but these. */
+    void retain(Collection<NodeId> linked) {
+        readings.retain(linked);
     }
 
     /**
      * Whether this node has peers, but knows none of their clocks yet. Its own may be wrong, and
      * would expire keys early.
      */
-    public boolean awaitsComparison() {
+    private boolean isUncompared() {
         return !readings.knowsOthers() && peers.isAnyConnected();
     }
 
@@ -89,6 +163,13 @@ public final class Clocks implements NodeService, StatusPart {
             status.setClockAheadMillis(Math.max(0, ahead))
                     .setClockBehindMillis(Math.max(0, -ahead));
             StatusPart.explain(status, problem(ahead));
+        } else if (readings.count() == 2 && !readings.isConfirmed()) {
+            StatusPart.concern(
+                    status,
+                    ConcernKind.CLUSTER_TIME,
+                    "the only two known clocks differ by more than " + WRONG_MILLIS / 1_000 + " s",
+                    "find the wrong clock on the nodes' machines, and set it right",
+                    "timedatectl");
         }
     }
 

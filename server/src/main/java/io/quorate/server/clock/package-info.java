@@ -1,4 +1,4 @@
-/** The clocks of the nodes, and the time that a leader gives to commands. */
+/** The clocks of the nodes, the time that a leader gives to commands, and its correction. */
 @NullMarked
 package io.quorate.server.clock;
 

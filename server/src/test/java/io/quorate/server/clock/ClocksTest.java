@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.NodeId;
 import io.quorate.kv.KvCommand;
+import io.quorate.kv.KvLimits;
 import io.quorate.kv.PositionedCommand;
+import io.quorate.kv.state.TimeOffset;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.kv.FakeKvStore;
@@ -48,6 +50,47 @@ class ClocksTest {
         assertThat(status(clocks.get(2)).getExplanation())
                 .containsPattern("the clock of node 3 is (3599|3600) s behind those of most nodes");
         assertThat(clocks).allMatch(each -> Math.abs(each.commandMillis() - (1_500 + HOUR)) <= 10);
+    }
+
+    @Test
+    void twoClocksThatDisagreeAreAConcern(@TempDir Path directory) throws IOException {
+        TestPeers peers = new TestPeers(directory);
+        TestPeers.Peer first = peers.start(1, 1_000);
+        Clocks clocks =
+                new Clocks(
+                        NodeId.of(1),
+                        new VersionedStore(new FakeKvStore()),
+                        first.directory(),
+                        first.scheduler());
+        peers.start(2, 1_000 + HOUR);
+        peers.advance(500);
+
+        assertThat(status(clocks).getConcerns(0).getKind()).isEqualTo("cluster-time");
+    }
+
+    @Test
+    void clocksThatComeBackInPartExpireNoKey(@TempDir Path directory) throws IOException {
+        TestPeers peers = new TestPeers(directory);
+        TestPeers.Peer first = peers.start(1, HOUR);
+        VersionedStore store = new VersionedStore(new FakeKvStore());
+        KvCommand.Run offset =
+                TimeOffset.NONE.changedTo(8 * HOUR, 0).command(KvLimits.DEFAULT, List.of());
+        store.apply(
+                List.of(
+                        new PositionedCommand(
+                                1, new KvCommand(offset, Optional.empty(), 9 * HOUR))));
+        Clocks clocks = new Clocks(NodeId.of(1), store, first.directory(), first.scheduler());
+        clocks.start();
+        peers.start(2, HOUR);
+        peers.start(3, HOUR);
+        peers.advance(3_000);
+
+        peers.start(2, 8 * HOUR);
+        peers.start(3, 8 * HOUR);
+        peers.advance(3_000);
+
+        assertThat(clocks.aheadMillis().orElseThrow()).isLessThan(-6 * HOUR);
+        assertThat(clocks.commandMillis()).isBetween(9 * HOUR, 9 * HOUR + 7_000);
     }
 
     private static StatusReply status(Clocks clocks) {

@@ -51,6 +51,9 @@ class ServerSimulationTest {
 
         assertThat(seen)
                 .containsExactlyInAnyOrder(
+                        "correction for AHEAD_AT_FIRST",
+                        "correction for BEHIND_FOR_A_WHILE",
+                        "wrong time reported",
                         "divergence",
                         "expiry",
                         "refusal for full disks",

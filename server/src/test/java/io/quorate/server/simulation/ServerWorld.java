@@ -38,11 +38,12 @@ import java.util.TreeMap;
 import java.util.function.IntFunction;
 
 /**
- * The servers of one simulated world, with the troubles that its seed draws: a wrong clock, full
+ * The servers of one simulated world, with the troubles that its seed draws: wrong clocks, full
  * disks, a replica with a wrong state, and a rolling upgrade to a build with more features.
  *
- * <p>Safety: no command carries the time of the wrong clock; no node meets a feature that it lacks;
- * no sound replica is found diverged. Liveness is in {@link #pendingGoal}.
+ * <p>Safety: no command carries the time of the one wrong clock, and setting all clocks right does
+ * not advance the group's time; no node meets a feature that it lacks; no sound replica is found
+ * diverged. Liveness is in {@link #pendingGoal}.
  */
 final class ServerWorld implements SimServer {
     static final long START_MILLIS = 1_700_000_000_000L;
@@ -73,7 +74,29 @@ final class ServerWorld implements SimServer {
         }
     }
 
+    /** An error that all clocks share for a while, until they are set right. */
+    private enum CommonError {
+        NONE(0, 0),
+        AHEAD_AT_FIRST(8 * HOUR_MILLIS, 0),
+        BEHIND_FOR_A_WHILE(-8 * HOUR_MILLIS, 2_000);
+
+        private static final long END_MILLIS = 7_000;
+
+        final long millis;
+        final long beginMillis;
+
+        CommonError(long millis, long beginMillis) {
+            this.millis = millis;
+            this.beginMillis = beginMillis;
+        }
+
+        long at(long worldMillis) {
+            return worldMillis >= beginMillis && worldMillis < END_MILLIS ? millis : 0;
+        }
+    }
+
     private final int size;
+    private final CommonError commonError;
     private final IntFunction<NodeConfig> configs;
     private final SimRandom random;
     private final NodeId wrongClock;
@@ -98,7 +121,10 @@ final class ServerWorld implements SimServer {
         this.seen = seen;
         this.random = new SimRandom(seed).split("servers");
         this.wrongClock = anyNode();
-        this.clockErrorMillis = random.chance(0.7) ? HOUR_MILLIS : -HOUR_MILLIS;
+        this.commonError = CommonError.values()[(int) (seed % CommonError.values().length)];
+        long error = random.chance(0.7) ? HOUR_MILLIS : -HOUR_MILLIS;
+        // A node that restarts cannot tell clocks that have come back in part from downtime.
+        this.clockErrorMillis = commonError == CommonError.BEHIND_FOR_A_WHILE ? 0 : error;
         this.wrongState = random.chance(0.4) ? Optional.of(anyNode()) : Optional.empty();
         for (int count = random.below(size + 1); count > 0; count--) {
             fullDisks.add(anyNode());
@@ -113,8 +139,9 @@ final class ServerWorld implements SimServer {
         return random;
     }
 
-    long clockErrorMillis(NodeId node) {
-        return node.equals(wrongClock) ? clockErrorMillis : 0;
+    long clockErrorMillis(SimHost host) {
+        return commonError.at(host.worldMillis())
+                + (host.id().equals(wrongClock) ? clockErrorMillis : 0);
     }
 
     /** Disks fill up after the first seconds, so that keys with deadlines exist by then. */
@@ -180,7 +207,8 @@ final class ServerWorld implements SimServer {
     @Override
     public Optional<String> decided(Bytes encoded, Bytes result) {
         KvCommand command = KvCommandCodec.decode(encoded);
-        if (command.timeMillis() > START_MILLIS + lastHost.worldMillis() + DRIFT_MILLIS_MAX) {
+        long latest = START_MILLIS + lastHost.worldMillis() + Math.max(0, commonError.millis);
+        if (command.timeMillis() > latest + DRIFT_MILLIS_MAX) {
             return Optional.of("a wrong clock has advanced the group's time: " + command);
         }
         if (command.action() instanceof KvCommand.Tick) {
@@ -188,6 +216,9 @@ final class ServerWorld implements SimServer {
         }
         if (command.action() instanceof KvCommand.Run run && run.program().version() == 2) {
             seen.add(run.program().name());
+            if (run.program().equals(VersionedStore.UPGRADE) && !run.arguments().isEmpty()) {
+                seen.add("correction for " + commonError);
+            }
             if (upgraded.size() < size) {
                 return Optional.of(
                         run.program() + " is used, but only nodes " + upgraded + " have it");
@@ -260,6 +291,19 @@ final class ServerWorld implements SimServer {
                 > DRIFT_MILLIS_MAX) {
             return Optional.of("node " + wrongClock + " knows that its clock is wrong");
         }
-        return goalOfWrites();
+        return goalOfWrites().or(this::goalOfTime);
+    }
+
+    private Optional<String> goalOfTime() {
+        if (nodes.values().stream()
+                .allMatch(node -> Math.abs(node.timeErrorMillis()) <= DRIFT_MILLIS_MAX)) {
+            return Optional.empty();
+        }
+        if (upgraded.size() < size
+                && nodes.values().stream().anyMatch(SimulatedNode::reportsWrongTime)) {
+            seen.add("wrong time reported");
+            return Optional.empty();
+        }
+        return Optional.of("the cluster's time is right, or reported since a member is too old");
     }
 }

@@ -10,7 +10,9 @@ import io.quorate.kv.program.Programs;
 import io.quorate.kv.program.TimeToLive;
 import io.quorate.kv.state.KvStateMachine;
 import io.quorate.kv.state.VersionedStore;
+import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.clock.Clocks;
+import io.quorate.server.clock.TimeCorrection;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.digest.Digests;
 import io.quorate.server.digest.DivergenceMonitor;
@@ -49,6 +51,7 @@ final class SimulatedNode implements SimServer.Instance, Scheduler {
     private Clocks clocks;
     private ReplicatedDatabase database;
     private ProgramCommands programs;
+    private TimeCorrection correction;
     private ConsensusEngine engine;
 
     SimulatedNode(
@@ -105,6 +108,9 @@ final class SimulatedNode implements SimServer.Instance, Scheduler {
                         this::nanoTime);
         LegacyExchange legacy =
                 new LegacyExchange(config, host.transport(), engine, peers, noClientPorts, this);
+        correction =
+                new TimeCorrection(
+                        config, engine, store, database, clocks, peers, host.transport(), this);
         List.of(
                         clocks,
                         disk,
@@ -116,6 +122,7 @@ final class SimulatedNode implements SimServer.Instance, Scheduler {
                                 legacy,
                                 List.of(disk, digests),
                                 this),
+                        correction,
                         new KeyExpiry(engine, store, database, members, clocks, this),
                         new StateUpgrade(config, engine, store, database, peers, this),
                         new HistoryRelease(store, database, engine, this))
@@ -149,6 +156,21 @@ final class SimulatedNode implements SimServer.Instance, Scheduler {
         return clocks == null ? OptionalLong.empty() : clocks.aheadMillis();
     }
 
+    /** How far the node's estimate of the cluster's time is from the true time. */
+    long timeErrorMillis() {
+        return clocks == null
+                ? 0
+                : clocks.clusterMillis() - ServerWorld.START_MILLIS - host.worldMillis();
+    }
+
+    boolean reportsWrongTime() {
+        StatusReply.Builder status = StatusReply.newBuilder();
+        if (correction != null) {
+            correction.addTo(status);
+        }
+        return status.getConcernsCount() > 0;
+    }
+
     @Override
     public void after(long delayMillis, Runnable task) {
         host.after(TimeUnit.MILLISECONDS.toNanos(delayMillis), task);
@@ -166,6 +188,6 @@ final class SimulatedNode implements SimServer.Instance, Scheduler {
 
     @Override
     public long wallMillis() {
-        return ServerWorld.START_MILLIS + host.worldMillis() + world.clockErrorMillis(host.id());
+        return ServerWorld.START_MILLIS + host.worldMillis() + world.clockErrorMillis(host);
     }
 }

@@ -1,0 +1,101 @@
+package io.quorate.kv.state;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.NodeId;
+import io.quorate.kv.KvCommand;
+import io.quorate.kv.KvLimits;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * How far the group's time is ahead of Unix time. The group's time never goes back, so when the
+ * nodes' clocks are set, this offset changes instead. It converts absolute times only: no key or
+ * session expires earlier or later because it changes.
+ *
+ * @param millis the present offset
+ * @param earlier smaller offsets that applied before, in ascending order. The clocks that ended
+ *     them may have been the wrong ones, and may come back.
+ */
+public record TimeOffset(long millis, List<Long> earlier) {
+
+    /** The offset of a group whose clocks were never set. */
+    public static final TimeOffset NONE = new TimeOffset(0, List.of());
+
+    private static final int EARLIER_MAX = 8;
+
+    /** How far clocks that have come back may miss the time that they had before. */
+    private static final long DRIFT_MILLIS_MAX = 60_000;
+
+    public TimeOffset {
+        earlier = List.copyOf(earlier);
+    }
+
+    /**
+     * The offset to add to the clocks for a timestamp. If they have advanced far enough to undo a
+     * change of the offset, they count as set right, and the earlier offset applies. Otherwise the
+     * group's time would jump ahead, and keys would expire early.
+     *
+     * @param leadMillis how far the group's time is ahead of the clocks now
+     */
+    public long inEffect(long leadMillis) {
+        for (int i = 0; i < earlier.size(); i++) {
+            long before = earlier.get(i);
+            if (leadMillis - before <= Math.min((millis - before) / 2, DRIFT_MILLIS_MAX)) {
+                return before;
+            }
+        }
+        return millis;
+    }
+
+    /**
+     * The offset that follows this one.
+     *
+     * @param toleranceMillis an earlier offset within this distance of the new one is forgotten
+     */
+    public TimeOffset changedTo(long newMillis, long toleranceMillis) {
+        List<Long> below = new ArrayList<>(earlier);
+        below.add(millis);
+        below.removeIf(before -> before >= newMillis - toleranceMillis);
+        if (below.size() > EARLIER_MAX) {
+            // The smallest one stays, since it undoes all changes.
+            below.remove(1);
+        }
+        return new TimeOffset(newMillis, below);
+    }
+
+    /** The smallest of the present offset and the earlier ones. */
+    public long smallestMillis() {
+        return earlier.isEmpty() ? millis : earlier.get(0);
+    }
+
+    /**
+     * The command that sets this offset. It is the {@link VersionedStore#UPGRADE} with an argument,
+     * and also upgrades the state, so propose it only once all replicas support that.
+     */
+    public KvCommand.Run command(KvLimits limits, List<NodeId> members) {
+        return new KvCommand.Run(VersionedStore.UPGRADE, List.of(encode()), limits, members);
+    }
+
+    Bytes encode() {
+        byte[] bytes = new byte[Long.BYTES * (1 + earlier.size())];
+        ByteBuffer out = ByteBuffer.wrap(bytes).putLong(millis);
+        earlier.forEach(out::putLong);
+        return Bytes.wrap(bytes);
+    }
+
+    /** The offset in these bytes; empty if they are malformed. */
+    static Optional<TimeOffset> decode(Bytes bytes) {
+        if (bytes.isEmpty() || bytes.size() % Long.BYTES != 0) {
+            return Optional.empty();
+        }
+        ByteBuffer in = bytes.asByteBuffer();
+        long millis = in.getLong();
+        List<Long> earlier = new ArrayList<>();
+        while (in.hasRemaining()) {
+            earlier.add(in.getLong());
+        }
+        return Optional.of(new TimeOffset(millis, earlier));
+    }
+}

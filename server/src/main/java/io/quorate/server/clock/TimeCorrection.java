@@ -1,0 +1,236 @@
+package io.quorate.server.clock;
+
+import static io.quorate.api.session.ClockReadings.WRONG_MILLIS;
+import static io.quorate.server.clock.Clocks.TOLERANCE_MILLIS;
+
+import io.quorate.api.ConsensusEngine;
+import io.quorate.api.EngineStatus;
+import io.quorate.api.Member;
+import io.quorate.api.NodeId;
+import io.quorate.api.PeerLink;
+import io.quorate.api.ReadMode;
+import io.quorate.api.ReadResult;
+import io.quorate.api.Transport;
+import io.quorate.kv.KvCommand;
+import io.quorate.kv.KvLimits;
+import io.quorate.kv.program.Keyspace;
+import io.quorate.kv.state.TimeOffset;
+import io.quorate.kv.state.VersionedStore;
+import io.quorate.kv.v1.StatusReply;
+import io.quorate.server.config.NodeConfig;
+import io.quorate.server.kv.ReplicatedDatabase;
+import io.quorate.server.lifecycle.NodeService;
+import io.quorate.server.peer.PeerDirectory;
+import io.quorate.server.status.ConcernKind;
+import io.quorate.server.status.StatusPart;
+import io.quorate.server.thread.RecurringTask;
+import io.quorate.server.thread.Scheduler;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the cluster's time at the clocks of most nodes. When they were set, the leader proposes a
+ * new {@link TimeOffset}; as long as it cannot, it reports a concern.
+ *
+ * <p>Invariant: an offset is proposed only if every member can apply it.
+ */
+@Singleton
+public final class TimeCorrection implements NodeService, StatusPart {
+    private static final Logger LOG = LoggerFactory.getLogger(TimeCorrection.class);
+
+    private static final long PERIOD_MILLIS = 250;
+
+    /** How long calls of programs wait for a correction. */
+    private static final long CALLS_WAIT_MILLIS = 750;
+
+    /** A gap that lasts this long is not caused by delayed readings. */
+    private static final long LASTING_MILLIS = 5_000;
+
+    /** An earlier offset that is closer than this to the present one does little harm. */
+    private static final long HARMLESS_MILLIS = 60_000;
+
+    /** A gap as it was last seen, and the monotonic time at which it began. */
+    private record Observed(TimeGap gap, long sinceNanos) {}
+
+    private final KvLimits limits;
+    private final ConsensusEngine engine;
+    private final VersionedStore store;
+    private final ReplicatedDatabase database;
+    private final Clocks clocks;
+    private final PeerDirectory peers;
+    private final Transport transport;
+    private final Scheduler scheduler;
+    private final RecurringTask proposals;
+
+    /** Null unless this node leads, and sees a gap. */
+    private volatile @Nullable Observed observed;
+
+    public TimeCorrection(
+            NodeConfig config,
+            ConsensusEngine engine,
+            VersionedStore store,
+            ReplicatedDatabase database,
+            Clocks clocks,
+            PeerDirectory peers,
+            Transport transport,
+            Scheduler scheduler) {
+        this.limits = config.kvLimits();
+        this.engine = engine;
+        this.store = store;
+        this.database = database;
+        this.clocks = clocks;
+        this.peers = peers;
+        this.transport = transport;
+        this.scheduler = scheduler;
+        this.proposals = new RecurringTask(scheduler, PERIOD_MILLIS, this::propose);
+    }
+
+    @Override
+    public void start() {
+        scheduler.every(PERIOD_MILLIS, this::observe);
+    }
+
+    private void observe() {
+        clocks.retain(transport.links().stream().map(PeerLink::peer).toList());
+        EngineStatus status = engine.status();
+        TimeGap gap = clocks.gap();
+        Observed before = observed;
+        Observed now =
+                status.leading() && gap.exceedsTolerance()
+                        ? new Observed(
+                                gap, before == null ? scheduler.nanoTime() : before.sinceNanos())
+                        : null;
+        observed = now;
+        clocks.setCorrectionLate(now != null && hasLasted(now, CALLS_WAIT_MILLIS));
+        if (isCorrectable(gap) || (status.leading() && isStoredTimeStale())) {
+            proposals.runWithin(0);
+        }
+    }
+
+    private boolean hasLasted(Observed seen, long millis) {
+        return TimeUnit.NANOSECONDS.toMillis(scheduler.nanoTime() - seen.sinceNanos()) >= millis;
+    }
+
+    private boolean isCorrectable(TimeGap gap) {
+        Observed seen = observed;
+        return seen != null
+                && gap.exceedsTolerance()
+                && (gap.isConfirmed() || hasLasted(seen, LASTING_MILLIS))
+                && gap.areClocksPlausible()
+                && hasEnoughClocks(gap)
+                // The upgrade deletes all outdated versions at once, so it waits until none is
+                // left.
+                && store.outdated() == 0
+                && memberWithoutOffsets().isEmpty();
+    }
+
+    private boolean hasEnoughClocks(TimeGap gap) {
+        return gap.clocks() > engine.status().membership().voters().size() / 2;
+    }
+
+    private List<NodeId> members() {
+        return engine.status().membership().members().stream().map(Member::id).toList();
+    }
+
+    private Optional<NodeId> memberWithoutOffsets() {
+        return store.isUpgraded()
+                ? Optional.empty()
+                : members().stream()
+                        .filter(
+                                member ->
+                                        !peers.allSupport(VersionedStore.UPGRADE, List.of(member)))
+                        .findFirst();
+    }
+
+    /**
+     * Whether the group has been idle for so long that a node that restarts could mistake the idle
+     * time for clocks that have come back, and would delay the deadlines.
+     */
+    private boolean isStoredTimeStale() {
+        TimeOffset offset = store.timeOffset();
+        long idleMillis = clocks.comparedMillis() - store.timeMillis();
+        return store.programs().deadlines().next() != Keyspace.NEVER
+                && offset.earlier().stream()
+                        .map(before -> offset.millis() - before)
+                        .anyMatch(step -> step >= HARMLESS_MILLIS && idleMillis > step / 4);
+    }
+
+    /** Reads first: until a new leader has applied its log, its time and offset are outdated. */
+    private CompletionStage<Long> propose() {
+        return engine.read(ReadMode.LINEARIZABLE)
+                .thenCompose(
+                        read ->
+                                read instanceof ReadResult.Ready
+                                        ? proposeIfNeeded()
+                                        : RecurringTask.againAfter(RecurringTask.IDLE));
+    }
+
+    private CompletionStage<Long> proposeIfNeeded() {
+        TimeGap gap = clocks.gap();
+        if (isCorrectable(gap)) {
+            return correct(gap);
+        }
+        return isStoredTimeStale()
+                ? database.execute(new KvCommand.Tick(), Optional.empty())
+                        .thenApply(version -> RecurringTask.IDLE)
+                : RecurringTask.againAfter(RecurringTask.IDLE);
+    }
+
+    private CompletionStage<Long> correct(TimeGap gap) {
+        TimeOffset present = store.timeOffset();
+        long exact = present.millis() + gap.aheadMillis();
+        // Clocks that have come back leave an offset of a few milliseconds.
+        long millis = Math.abs(exact) < TOLERANCE_MILLIS / 4 ? 0 : exact;
+        TimeOffset next = present.changedTo(millis, TOLERANCE_MILLIS / 2);
+        return database.execute(next.command(limits, members()), Optional.empty())
+                .thenApply(
+                        version -> {
+                            LOG.warn(
+                                    "the cluster's time was {}, and follows them from version {} on; existing keys and sessions keep the time that they had left",
+                                    gap.text(),
+                                    version);
+                            return RecurringTask.IDLE;
+                        });
+    }
+
+    @Override
+    public void addTo(StatusReply.Builder status) {
+        Observed seen = observed;
+        if (seen == null
+                || Math.abs(seen.gap().aheadMillis()) <= WRONG_MILLIS
+                || !hasLasted(seen, LASTING_MILLIS)
+                || !hasEnoughClocks(seen.gap())) {
+            return;
+        }
+        String problem = "the cluster's time is " + seen.gap().text();
+        if (!seen.gap().areClocksPlausible()) {
+            StatusPart.concern(
+                    status,
+                    ConcernKind.CLUSTER_TIME,
+                    problem,
+                    "set the clocks right, which show a date before 2020",
+                    "timedatectl");
+        } else {
+            String remedy =
+                    memberWithoutOffsets()
+                            .map(
+                                    member ->
+                                            "run node "
+                                                    + member
+                                                    + " with this build and without kv.allow_downgrade, or remove it")
+                            .orElse("make the cluster accept writes");
+            StatusPart.concern(
+                    status,
+                    ConcernKind.CLUSTER_TIME,
+                    problem,
+                    remedy + ", and the time is corrected automatically; to check the members",
+                    "quorate cluster explain");
+        }
+    }
+}

@@ -1,0 +1,43 @@
+package io.quorate.server.clock;
+
+import static io.quorate.server.clock.Clocks.TOLERANCE_MILLIS;
+
+import java.time.Instant;
+
+/**
+ * The difference between the cluster's time and the clocks of its nodes.
+ *
+ * @param aheadMillis how far the cluster's time is ahead of most clocks; negative if it is behind
+ * @param clocksMillis the time of those clocks
+ * @param ownMillis the time of this node's clock
+ * @param clocks the number of known clocks
+ */
+record TimeGap(long aheadMillis, long clocksMillis, long ownMillis, int clocks) {
+
+    /** A clock before this date was reset, for example by an empty battery. */
+    private static final long PLAUSIBLE_MILLIS_MIN =
+            Instant.parse("2020-01-01T00:00:00Z").toEpochMilli();
+
+    boolean exceedsTolerance() {
+        return Math.abs(aheadMillis) > TOLERANCE_MILLIS;
+    }
+
+    boolean areClocksPlausible() {
+        return clocksMillis >= PLAUSIBLE_MILLIS_MIN;
+    }
+
+    /**
+     * Whether this node's own clock shows the gap too. The readings of other clocks alone may just
+     * have been delayed.
+     */
+    boolean isConfirmed() {
+        return exceedsTolerance() && Math.abs(ownMillis - clocksMillis) <= TOLERANCE_MILLIS;
+    }
+
+    /** The gap in words, such as {@code 60 s ahead of the nodes' clocks}. */
+    String text() {
+        return Math.round(Math.abs(aheadMillis) / 1e3)
+                + (aheadMillis > 0 ? " s ahead of" : " s behind")
+                + " the nodes' clocks";
+    }
+}
