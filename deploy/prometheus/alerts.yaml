@@ -115,6 +115,29 @@ groups:
           severity: warning
         annotations:
           summary: "the clock of {{ $labels.instance }} is {{ $value }} s away from those of most nodes"
+      - alert: QuorateAllClocksWrong
+        expr: abs(quorate_time_seconds - timestamp(quorate_time_seconds)) > 60
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "the cluster's time at {{ $labels.instance }} is {{ $value }} s away from that of Prometheus"
+          remedy: "check the clocks of all nodes with 'timedatectl'"
+      - alert: QuorateProgramMissing
+        expr: quorate_program_missing == 1
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} reports that a member lacks a program that is in use"
+          remedy: "restart the node that 'quorate status' names with the program's jar"
+      - alert: QuorateNodeRepaired
+        expr: quorate_engine_repairs_total > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} has repaired damaged files since its start"
+          remedy: "check its disk; 'quorate cluster explain' names the last repair"
       - alert: QuorateCertificateExpires
         expr: quorate_concerns{kind="certificate-expiry"} > 0
         labels:
@@ -145,7 +168,7 @@ groups:
           severity: warning
         annotations:
           summary: "the cluster's time differs from the clock of {{ $labels.instance }}"
-          remedy: "check the clocks, then run the command that 'quorate status' names"
+          remedy: "'quorate status' names the clock or the node that is in the way"
       - alert: QuorateNeedsAttention
         expr: quorate_concerns{kind!~"certificate-expiry|snapshot-room|member-behind|cluster-time"} > 0
         for: 1m

@@ -282,8 +282,8 @@ struct MemberHealth {
 }
 
 struct ClusterHealthReply {
-  // healthy: all members are up. degraded: enough voters are up to serve clients (a majority,
-  // unless the engine uses other quorums). unhealthy: too few voters are up.
+  // healthy: all members are up, and none needs a person. degraded: enough voters are up to serve
+  // clients (a majority, unless the engine uses other quorums). unhealthy: too few voters are up.
   1: string health
   2: i32 leader
   3: list<MemberHealth> members

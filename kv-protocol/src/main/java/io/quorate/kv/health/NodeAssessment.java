@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
  * Computes the {@link NodeVerdict} of one member. If the member answered, its own status counts,
@@ -22,6 +23,9 @@ final class NodeAssessment {
      * such timeout.
      */
     private static final long DOWN_AFTER_MILLIS = 5_000;
+
+    /** The time that two running members get to connect to each other. */
+    private static final long LINK_DOWN_MILLIS = 30_000;
 
     private final Replies replies;
     private final Instant now;
@@ -38,8 +42,7 @@ final class NodeAssessment {
     }
 
     NodeVerdict verdict(boolean votes) {
-        Condition condition =
-                own.map(this::conditionFromStatus).orElseGet(this::conditionWithoutStatus);
+        Condition condition = condition();
         return new NodeVerdict(
                 node,
                 votes,
@@ -52,7 +55,47 @@ final class NodeAssessment {
                 own.map(reply -> reply.getClockAheadMillis() - reply.getClockBehindMillis())
                         .orElse(0L),
                 own.map(StatusReply::getProgramProblem).orElse(""),
-                own.map(Concern::allOf).orElse(List.of()));
+                own.map(this::concerns).orElse(List.of()));
+    }
+
+    private Condition condition() {
+        return own.map(this::conditionFromStatus).orElseGet(this::conditionWithoutStatus);
+    }
+
+    /**
+     * The concerns that the member reports, and its broken links to members that are up. The
+     * cluster may need such a link for its next election.
+     */
+    private List<Concern> concerns(StatusReply reply) {
+        Stream<Concern> links =
+                reply.getLinksList().stream()
+                        .filter(link -> !link.getConnected())
+                        .filter(
+                                link ->
+                                        !link.hasLostMillis()
+                                                || link.getLostMillis() > LINK_DOWN_MILLIS)
+                        .filter(link -> Replies.member(reply, link.getNode()).isPresent())
+                        .filter(
+                                link ->
+                                        isLongUp()
+                                                && new NodeAssessment(replies, now, link.getNode())
+                                                        .isLongUp())
+                        .map(
+                                link ->
+                                        new Concern(
+                                                "link-down",
+                                                "node "
+                                                        + node
+                                                        + " has no connection to node "
+                                                        + link.getNode(),
+                                                "check the network between the nodes",
+                                                "quorate status --links"));
+        return Stream.concat(Concern.allOf(reply).stream(), links).toList();
+    }
+
+    private boolean isLongUp() {
+        return condition() == Condition.UP
+                && own.filter(reply -> reply.getUptimeMillis() > LINK_DOWN_MILLIS).isPresent();
     }
 
     private static String role(StatusReply reply) {

@@ -42,6 +42,30 @@ class ClusterVerdictTest {
         assertThat(cluster.verdict().state().serves()).isTrue();
     }
 
+    private static FakeCluster withoutLinkFrom2To3(long lostMillis) {
+        return three().withAll(reply -> reply.setUptimeMillis(HOUR))
+                .with(
+                        2,
+                        reply -> {
+                            reply.getLinksBuilder(1).setConnected(false).setLostMillis(lostMillis);
+                            return reply;
+                        });
+    }
+
+    @Test
+    void linkBetweenFollowersThatStaysDownIsAConcern() {
+        assertThat(withoutLinkFrom2To3(HOUR).text())
+                .startsWith("degraded: 3 of 3 nodes; node 2 has no connection to node 3");
+        assertThat(withoutLinkFrom2To3(1_000).verdict().concerns()).isEmpty();
+        assertThat(
+                        withoutLinkFrom2To3(HOUR)
+                                .with(3, restarted -> restarted.setUptimeMillis(1_000))
+                                .verdict()
+                                .concerns())
+                .isEmpty();
+        assertThat(withoutLinkFrom2To3(HOUR).lost(3, HOUR).verdict().concerns()).isEmpty();
+    }
+
     @Test
     void concernOfSeveralMembersIsListedOnce() {
         assertThat(three().withAll(ClusterVerdictTest::concerned).verdict().concerns())

@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -35,6 +36,9 @@ final class DivergenceCheck {
 
     /** All positions up to here are settled, or no longer compared. */
     private long settled;
+
+    /** The first position at which no majority agreed; 0 if one has agreed since. */
+    private volatile long splitSince;
 
     DivergenceCheck(
             NodeId self,
@@ -69,8 +73,10 @@ final class DivergenceCheck {
         DigestVotes votes = new DigestVotes(voters.size(), List.copyOf(digests.values()));
         if (votes.majority().isPresent()) {
             settled = position;
+            splitSince = 0;
         } else if (votes.isSplit()) {
             settled = position;
+            splitSince = splitSince == 0 ? position : splitSince;
             LOG.error(
                     "the states of the replicas differ at position {}, and no majority agrees:{};"
                             + " compare them by hand",
@@ -80,6 +86,12 @@ final class DivergenceCheck {
         return votes.majority()
                 .filter(majority -> !majority.equals(mine))
                 .map(majority -> new ConsensusError.Diverged(position, mine, majority));
+    }
+
+    /** The position since which the replicas differ without a majority. Any thread may call it. */
+    OptionalLong splitSince() {
+        long position = splitSince;
+        return position == 0 ? OptionalLong.empty() : OptionalLong.of(position);
     }
 
     private static String describe(Map<NodeId, Bytes> digests) {

@@ -10,6 +10,7 @@ import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.kv.ReplicatedDatabase;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.peer.PeerDirectory;
+import io.quorate.server.status.ConcernKind;
 import io.quorate.server.status.StatusPart;
 import io.quorate.server.thread.Scheduler;
 import jakarta.inject.Singleton;
@@ -73,6 +74,17 @@ public final class DivergenceMonitor implements NodeService, StatusPart {
 
     @Override
     public void addTo(StatusReply.Builder status) {
+        check.splitSince()
+                .ifPresent(
+                        position ->
+                                StatusPart.concern(
+                                        status,
+                                        ConcernKind.STATES_DIFFER,
+                                        "the states of the replicas differ since position "
+                                                + position
+                                                + ", and no majority agrees",
+                                        "compare them, and rebuild the wrong ones",
+                                        "quorate cluster digest"));
         divergence()
                 .ifPresent(
                         error ->

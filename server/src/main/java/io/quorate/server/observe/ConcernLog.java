@@ -1,8 +1,10 @@
 package io.quorate.server.observe;
 
 import io.quorate.kv.health.Concern;
+import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.status.NodeStatus;
+import io.quorate.server.status.OwnHealth;
 import io.quorate.server.thread.Scheduler;
 import jakarta.inject.Singleton;
 import java.util.HashMap;
@@ -13,7 +15,10 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs each concern in this node's status when it begins, changes and ends. */
+/**
+ * Logs each concern in this node's status when it begins, changes and ends, and keeps {@link
+ * OwnHealth} current.
+ */
 @Singleton
 final class ConcernLog implements NodeService {
     private static final Logger LOG = LoggerFactory.getLogger(ConcernLog.class);
@@ -26,12 +31,14 @@ final class ConcernLog implements NodeService {
     private record Logged(List<Concern> concerns, long atNanos) {}
 
     private final NodeStatus status;
+    private final OwnHealth health;
     private final Scheduler scheduler;
 
     /** The last warnings, by kind. Only the scheduler's thread for blocking tasks uses it. */
     private final Map<String, Logged> logged = new HashMap<>();
 
-    ConcernLog(NodeStatus status, Scheduler scheduler) {
+    ConcernLog(NodeStatus status, OwnHealth health, Scheduler scheduler) {
+        this.health = health;
         this.status = status;
         this.scheduler = scheduler;
     }
@@ -47,9 +54,10 @@ final class ConcernLog implements NodeService {
     }
 
     private void logChanges() {
+        StatusReply now = status.get().build();
+        health.record(now);
         Map<String, List<Concern>> present =
-                Concern.allOf(status.get().build()).stream()
-                        .collect(Collectors.groupingBy(Concern::kind));
+                Concern.allOf(now).stream().collect(Collectors.groupingBy(Concern::kind));
         logged.forEach(
                 (kind, last) -> {
                     if (!present.containsKey(kind)) {

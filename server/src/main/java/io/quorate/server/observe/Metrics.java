@@ -2,6 +2,7 @@ package io.quorate.server.observe;
 
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
@@ -18,8 +19,11 @@ import io.quorate.kv.v1.LinkStatus;
 import io.quorate.kv.v1.MemberStatus;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.status.ConcernKind;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeSet;
@@ -42,8 +46,8 @@ final class Metrics implements AutoCloseable {
     private final PrometheusMeterRegistry registry;
     private final NodeView view;
     private final JvmGcMetrics collections = new JvmGcMetrics();
-    private final TreeSet<Integer> peers = new TreeSet<>();
-    private final TreeSet<Integer> links = new TreeSet<>();
+    private final Map<Integer, Series<?>> peers = new HashMap<>();
+    private final Map<Integer, Series<?>> links = new HashMap<>();
     private final TreeSet<String> counters = new TreeSet<>();
     private Gauge info;
     private StatusReply status;
@@ -60,6 +64,20 @@ final class Metrics implements AutoCloseable {
         bindStore();
         Arrays.stream(ConcernKind.values()).map(ConcernKind::word).forEach(this::bindConcern);
         status.getFrontEndsList().forEach(frontEnd -> bindFrontEnd(frontEnd.getProtocol()));
+        bindClocks();
+    }
+
+    private void bindClocks() {
+        gauge(
+                "time.seconds",
+                "The cluster's time as the node estimates it, in Unix time.",
+                Tags.empty(),
+                () -> view.clusterMillis() / 1e3);
+        gauge(
+                "time.offset.seconds",
+                "The sum of all corrections of the cluster's time.",
+                Tags.empty(),
+                () -> view.timeOffsetMillis() / 1e3);
         gauge(
                 "clock.ahead.seconds",
                 "How far the node's clock is ahead of the median; not a number if unknown.",
@@ -81,15 +99,33 @@ final class Metrics implements AutoCloseable {
             info = bindInfo();
         }
         status.getCountersMap().keySet().stream().filter(counters::add).forEach(this::bindCounter);
-        status.getMembersList().stream()
-                .map(MemberStatus::getNode)
-                .filter(node -> node != status.getNode() && peers.add(node))
-                .forEach(this::bindPeer);
-        status.getLinksList().stream()
-                .map(LinkStatus::getNode)
-                .filter(links::add)
-                .forEach(this::bindLink);
+        List<Integer> others =
+                status.getMembersList().stream()
+                        .map(MemberStatus::getNode)
+                        .filter(node -> node != status.getNode())
+                        .toList();
+        bindExactly(peers, others, this::bindPeer);
+        bindExactly(
+                links,
+                status.getLinksList().stream()
+                        .map(LinkStatus::getNode)
+                        .filter(others::contains)
+                        .toList(),
+                this::bindLink);
         return registry.scrape();
+    }
+
+    /** Binds the series of the nodes that are new, and removes those of all other nodes. */
+    private static void bindExactly(
+            Map<Integer, Series<?>> bound, List<Integer> nodes, Function<Integer, Series<?>> bind) {
+        bound.forEach(
+                (node, series) -> {
+                    if (!nodes.contains(node)) {
+                        series.remove();
+                    }
+                });
+        bound.keySet().retainAll(nodes);
+        nodes.forEach(node -> bound.computeIfAbsent(node, bind));
     }
 
     private void bindProcess() {
@@ -162,6 +198,10 @@ final class Metrics implements AutoCloseable {
         node("disk.free.bytes", "What the node can write to it.", StatusReply::getDiskFree);
         node("disk.full", "1 if that is too little for writes.", s -> s.getDiskFull() ? 1 : 0);
         node(
+                "program.missing",
+                "1 if a member lacks a program that is in use.",
+                s -> s.getProgramProblem().isEmpty() ? 0 : 1);
+        node(
                 "voters",
                 "The members that vote.",
                 s -> s.getMembersList().stream().filter(MemberStatus::getVotes).count());
@@ -220,7 +260,7 @@ final class Metrics implements AutoCloseable {
                 () -> status.getCountersOrDefault(name, 0));
     }
 
-    private void bindPeer(int node) {
+    private Series<?> bindPeer(int node) {
         Tags tags = Tags.of("peer", String.valueOf(node));
         Series<MemberStatus> peer =
                 new Series<>(
@@ -239,9 +279,10 @@ final class Metrics implements AutoCloseable {
                         member.hasSinceContactMillis()
                                 ? member.getSinceContactMillis() / 1e3
                                 : Double.NaN);
+        return peer;
     }
 
-    private void bindLink(int node) {
+    private Series<?> bindLink(int node) {
         Tags tags = Tags.of("peer", String.valueOf(node));
         Series<LinkStatus> link =
                 new Series<>(
@@ -260,6 +301,7 @@ final class Metrics implements AutoCloseable {
         link.counter("received.bytes", "Payload bytes received.", LinkStatus::getReceivedBytes);
         link.counter("dropped.envelopes", "Envelopes dropped.", LinkStatus::getDropped);
         link.counter("connects", "Connections established.", LinkStatus::getConnects);
+        return link;
     }
 
     private Gauge gauge(String name, String description, Tags tags, DoubleSupplier value) {
@@ -269,22 +311,20 @@ final class Metrics implements AutoCloseable {
                 .register(registry);
     }
 
-    private void counter(String name, String description, Tags tags, DoubleSupplier value) {
+    private Meter counter(String name, String description, Tags tags, DoubleSupplier value) {
         // The registry refers weakly to the object that it samples, so that cannot be the lambda.
-        FunctionCounter.builder("quorate." + name, this, metrics -> value.getAsDouble())
+        return FunctionCounter.builder("quorate." + name, this, metrics -> value.getAsDouble())
                 .description(description)
                 .tags(tags)
                 .register(registry);
     }
 
-    /**
-     * The metrics of one element of a list in the status, such as one link. Once the element is
-     * gone, its gauges are NaN and its counters 0.
-     */
+    /** The metrics of one element of a list in the status, such as one link. */
     private final class Series<T> {
         private final String prefix;
         private final Tags tags;
         private final Supplier<Optional<T>> element;
+        private final List<Meter> meters = new ArrayList<>();
 
         Series(String prefix, Tags tags, Function<StatusReply, List<T>> list, Predicate<T> which) {
             this.prefix = prefix;
@@ -293,11 +333,18 @@ final class Metrics implements AutoCloseable {
         }
 
         void gauge(String name, String description, ToDoubleFunction<T> value) {
-            Metrics.this.gauge(prefix + name, description, tags, () -> read(value, Double.NaN));
+            meters.add(
+                    Metrics.this.gauge(
+                            prefix + name, description, tags, () -> read(value, Double.NaN)));
         }
 
         void counter(String name, String description, ToDoubleFunction<T> value) {
-            Metrics.this.counter(prefix + name, description, tags, () -> read(value, 0));
+            meters.add(
+                    Metrics.this.counter(prefix + name, description, tags, () -> read(value, 0)));
+        }
+
+        void remove() {
+            meters.forEach(registry::remove);
         }
 
         private double read(ToDoubleFunction<T> value, double ifGone) {

@@ -63,6 +63,16 @@ final class NodeView {
         return clocks.aheadMillis();
     }
 
+    /** The node's estimate of the cluster's time, as Unix time. */
+    long clusterMillis() {
+        return clocks.clusterMillis();
+    }
+
+    /** How far the group's time is ahead of the cluster's. */
+    long timeOffsetMillis() {
+        return clocks.offsetMillis();
+    }
+
     /** The node's settings, by key. */
     Map<String, String> config() {
         return config.values();

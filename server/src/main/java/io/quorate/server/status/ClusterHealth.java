@@ -7,6 +7,7 @@ import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.QuorumRule;
 import io.quorate.api.Settings;
+import io.quorate.kv.health.ClusterVerdict.State;
 import io.quorate.kv.v1.ClusterHealthReply;
 import io.quorate.kv.v1.MemberHealth;
 import java.time.Duration;
@@ -15,6 +16,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** The health of a cluster as its leader sees it; no other node is in contact with all members. */
 final class ClusterHealth {
@@ -88,6 +90,15 @@ final class ClusterHealth {
             reply.addMembers(health(member, clientAddress.apply(member), isUp, since));
         }
         return reply.setHealth(word(status.membership(), up, quorum)).build();
+    }
+
+    /** The same reply, but degraded instead of healthy if a member needs a person. */
+    static ClusterHealthReply considering(ClusterHealthReply reply, Predicate<NodeId> needsPerson) {
+        boolean isDegraded =
+                reply.getHealth().equals(State.HEALTHY.health())
+                        && reply.getMembersList().stream()
+                                .anyMatch(member -> needsPerson.test(NodeId.of(member.getNode())));
+        return isDegraded ? reply.toBuilder().setHealth(State.DEGRADED.health()).build() : reply;
     }
 
     private static String word(Membership members, Set<NodeId> up, String quorum) {

@@ -14,7 +14,13 @@ public enum ConcernKind {
     SNAPSHOT_ROOM,
     /** The node's last attempt to take a snapshot has failed. */
     SNAPSHOT_FAILURE,
-    /** A member is in contact with the leader, but stays behind it. */
+    /** The disk will soon have no space for writes. */
+    DISK_LOW,
+    /** The replicas' states differ, and no majority shows which is right. */
+    STATES_DIFFER,
+    /** A change of engine makes no progress. */
+    ENGINE_CHANGE,
+    /** A running member stays behind its leader, or applies far more slowly than is decided. */
     MEMBER_BEHIND,
     /** The cluster's time differs from the clocks of its nodes. */
     CLUSTER_TIME;

@@ -32,13 +32,19 @@ final class MemberReport implements EngineReport {
     private final SwitchableEngine engine;
     private final Transport transport;
     private final PeerDirectory peers;
+    private final OwnHealth health;
 
     MemberReport(
-            NodeConfig config, SwitchableEngine engine, Transport transport, PeerDirectory peers) {
+            NodeConfig config,
+            SwitchableEngine engine,
+            Transport transport,
+            PeerDirectory peers,
+            OwnHealth health) {
         this.config = config;
         this.engine = engine;
         this.transport = transport;
         this.peers = peers;
+        this.health = health;
     }
 
     @Override
@@ -114,11 +120,18 @@ final class MemberReport implements EngineReport {
 
     @Override
     public ClusterHealthReply clusterHealth(Function<Member, String> clientAddress) {
-        return ClusterHealth.replicated(
-                engine.status(),
-                engine.quorum(),
-                ClusterHealth.downAfter(engine.settings()),
-                clientAddress);
+        ClusterHealthReply reply =
+                ClusterHealth.replicated(
+                        engine.status(),
+                        engine.quorum(),
+                        ClusterHealth.downAfter(engine.settings()),
+                        clientAddress);
+        return ClusterHealth.considering(
+                reply,
+                node ->
+                        node.equals(config.self())
+                                ? health.needsPerson()
+                                : peers.needsPerson(node));
     }
 
     @Override

@@ -19,9 +19,11 @@ import java.util.function.Function;
 @Order(Ordered.HIGHEST_PRECEDENCE)
 final class StandaloneReport implements EngineReport {
     private final ConsensusEngine engine;
+    private final OwnHealth health;
 
-    StandaloneReport(ConsensusEngine engine) {
+    StandaloneReport(ConsensusEngine engine, OwnHealth health) {
         this.engine = engine;
+        this.health = health;
     }
 
     @Override
@@ -41,10 +43,12 @@ final class StandaloneReport implements EngineReport {
     @Override
     public ClusterHealthReply clusterHealth(Function<Member, String> clientAddress) {
         EngineStatus own = engine.status();
-        return ClusterHealth.standalone(
-                own.node(),
-                clientAddress.apply(own.membership().members().get(0)),
-                own.failure().isPresent());
+        ClusterHealthReply reply =
+                ClusterHealth.standalone(
+                        own.node(),
+                        clientAddress.apply(own.membership().members().get(0)),
+                        own.failure().isPresent());
+        return ClusterHealth.considering(reply, node -> health.needsPerson());
     }
 
     @Override

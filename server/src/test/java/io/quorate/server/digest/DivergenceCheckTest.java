@@ -86,6 +86,20 @@ class DivergenceCheckTest {
     }
 
     @Test
+    void missingMajorityIsRememberedUntilTheReplicasAgreeAgain() {
+        DivergenceCheck check = check(2);
+        own.putAll(Map.of(10L, GOOD, 20L, GOOD));
+        peers.put(2, Map.of(10L, BAD, 20L, BAD));
+        check.run();
+        assertThat(check.splitSince()).hasValue(10);
+
+        own.put(30L, GOOD);
+        peers.put(2, Map.of(30L, GOOD));
+        check.run();
+        assertThat(check.splitSince()).isEmpty();
+    }
+
+    @Test
     void positionIsAskedForUntilAMajorityHasReachedIt() {
         own.put(10L, BAD);
         DivergenceCheck check = check(3);
