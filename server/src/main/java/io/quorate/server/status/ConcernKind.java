@@ -10,6 +10,10 @@ public enum ConcernKind {
     TLS_FILES,
     /** The changed users file cannot be used, so the node keeps the previous users. */
     USERS_FILE,
+    /** The changed file of the node's token cannot be used, so the node keeps the previous one. */
+    NODE_TOKEN,
+    /** The node refuses clients, because it lacks connections or memory for them. */
+    CLIENT_LIMIT,
     /** The disk has no room for the next snapshot. */
     SNAPSHOT_ROOM,
     /** The node's last attempt to take a snapshot has failed. */
