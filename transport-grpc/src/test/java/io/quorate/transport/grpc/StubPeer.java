@@ -20,6 +20,10 @@ final class StubPeer implements AutoCloseable {
     private final BiConsumer<RawBatch, ServerCall<RawBatch, Beat>> onBatch;
     private final Server server;
 
+    /**
+     * @param greeting must return a new object each time: gRPC modifies the headers that it sends,
+     *     and the calls of both channels arrive at once
+     */
     StubPeer(Supplier<Metadata> greeting, BiConsumer<RawBatch, ServerCall<RawBatch, Beat>> onBatch)
             throws IOException {
         this.greeting = greeting;

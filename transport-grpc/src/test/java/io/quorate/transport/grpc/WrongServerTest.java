@@ -20,6 +20,7 @@ import io.quorate.transport.net.Greeting;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -38,8 +39,8 @@ class WrongServerTest {
         peer.close();
     }
 
-    private Transport callServerThatAnswers(Metadata answer) throws IOException {
-        peer = new StubPeer(() -> answer, (batch, call) -> batches.incrementAndGet());
+    private Transport callServerThatAnswers(Supplier<Metadata> answer) throws IOException {
+        peer = new StubPeer(answer, (batch, call) -> batches.incrementAndGet());
         Transport one = rig.start(ONE, new TransportRig.Arrivals(), QUICK);
         point(one, TWO, peer.address());
         return one;
@@ -61,12 +62,12 @@ class WrongServerTest {
     void anotherNodeIsRefused() throws IOException {
         Greeting three = new Greeting(handshake(THREE), Optional.empty(), 1_000);
         assertRefused(
-                callServerThatAnswers(GreetingCodec.toMetadata(three)),
+                callServerThatAnswers(() -> GreetingCodec.toMetadata(three)),
                 "wrong node: expected '2', found '3'");
     }
 
     @Test
     void anAnswerWithoutAGreetingIsRefused() throws IOException {
-        assertRefused(callServerThatAnswers(new Metadata()), "answers without a handshake");
+        assertRefused(callServerThatAnswers(Metadata::new), "answers without a handshake");
     }
 }
