@@ -1,0 +1,247 @@
+package io.quorate.api.session;
+
+import io.quorate.api.Bytes;
+import java.nio.ByteBuffer;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.function.ObjLongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The sessions of a group, with the outcomes of their commands, so that a retried command gets its
+ * first outcome instead of running again. The table also keeps the group's time: the latest
+ * timestamp of any applied command.
+ *
+ * <p>Invariant: the table depends on the applied commands alone. Its owner stores it with the
+ * state, and chooses the format. Only the apply thread uses it.
+ */
+public final class SessionTable {
+
+    /** The most sessions at a time. */
+    public static final int SESSIONS_MAX = 10_000;
+
+    /** The maximum number of expired sessions that one command removes. */
+    private static final int EXPIRED_PER_COMMAND = 4;
+
+    /** The group's time is capped at this, so that adding a timeout cannot overflow. */
+    private static final long TIME_MILLIS_MAX = 1L << 60;
+
+    /** Receives the changes of the table, except new outcomes, which the owner stores itself. */
+    public interface Changes {
+        /** The session is new, or its {@link Session#encode record} has changed. */
+        void putSession(Session session);
+
+        void deleteSession(long id);
+
+        void deleteOutcome(long id, long sequence);
+    }
+
+    /** One session. Its ID is the position of the command that opened it. */
+    public static final class Session {
+        private final long id;
+        private final long timeoutMillis;
+        private long lastMillis;
+
+        /** The window's floor is the highest acknowledged sequence number. */
+        private final SequenceWindow<Bytes> outcomes;
+
+        private Session(long id, long timeoutMillis, long lastMillis, long acknowledged) {
+            this.id = id;
+            this.timeoutMillis = timeoutMillis;
+            this.lastMillis = lastMillis;
+            this.outcomes = new SequenceWindow<>(acknowledged);
+        }
+
+        public long id() {
+            return id;
+        }
+
+        /** The highest sequence number up to which the client will send no command again. */
+        public long acknowledged() {
+            return outcomes.floor();
+        }
+
+        /** The outcome of the command with this number; null if it has none. */
+        public @Nullable Bytes outcome(long sequence) {
+            return outcomes.get(sequence);
+        }
+
+        /** Visits the outcomes with their sequence numbers. */
+        public void forEachOutcome(ObjLongConsumer<Bytes> visitor) {
+            outcomes.forEach(visitor);
+        }
+
+        /** The record that {@link #loadSession} reads: all but the ID and the outcomes. */
+        public Bytes encode() {
+            ByteBuffer out = ByteBuffer.allocate(3 * Long.BYTES);
+            out.putLong(timeoutMillis).putLong(lastMillis).putLong(acknowledged());
+            return Bytes.wrap(out.array());
+        }
+
+        private long deadlineMillis() {
+            return lastMillis + timeoutMillis;
+        }
+    }
+
+    private final int windowSize;
+    private final Map<Long, Session> sessions = new HashMap<>();
+    private final TreeSet<Session> byDeadline =
+            new TreeSet<>(
+                    Comparator.comparingLong(Session::deadlineMillis)
+                            .thenComparingLong(Session::id));
+    private long nowMillis;
+
+    /**
+     * Creates an empty table.
+     *
+     * @param windowSize how far a sequence number may be above the highest acknowledged one
+     */
+    public SessionTable(int windowSize) {
+        this.windowSize = windowSize;
+    }
+
+    /** The group's time. */
+    public long nowMillis() {
+        return nowMillis;
+    }
+
+    /** The open sessions, as a view in the order of their expiry. */
+    public Collection<Session> sessions() {
+        return Collections.unmodifiableCollection(byDeadline);
+    }
+
+    /** Removes all sessions and sets the time, before a stored table is loaded. */
+    public void reset(long storedMillis) {
+        sessions.clear();
+        byDeadline.clear();
+        nowMillis = storedMillis;
+    }
+
+    /** Adds a stored session. Its outcomes follow by {@link #addOutcome}. */
+    public void loadSession(long id, Bytes record) {
+        ByteBuffer in = record.asByteBuffer();
+        Session session = new Session(id, in.getLong(), in.getLong(), in.getLong());
+        check(
+                session.lastMillis <= nowMillis,
+                "session %d was last used after the group's time %d",
+                id,
+                nowMillis);
+        add(session);
+    }
+
+    private void add(Session session) {
+        if (sessions.putIfAbsent(session.id, session) != null) {
+            throw new IllegalStateException("session " + session.id + " is opened twice");
+        }
+        byDeadline.add(session);
+    }
+
+    /** Advances the group's time, and removes some of the expired sessions. */
+    public void advance(long timeMillis, Changes changes) {
+        nowMillis = Math.max(nowMillis, Math.min(timeMillis, TIME_MILLIS_MAX));
+        for (int i = 0; i < EXPIRED_PER_COMMAND && !byDeadline.isEmpty(); i++) {
+            Session first = byDeadline.first();
+            if (first.deadlineMillis() >= nowMillis) {
+                return;
+            }
+            end(first.id, changes);
+        }
+    }
+
+    /**
+     * Opens a session that expires once it was unused for the timeout.
+     *
+     * @return false if there are {@link #SESSIONS_MAX} sessions already
+     */
+    public boolean open(long id, long timeoutMillis, Changes changes) {
+        if (sessions.size() >= SESSIONS_MAX) {
+            return false;
+        }
+        Session session = new Session(id, timeoutMillis, nowMillis, 0);
+        add(session);
+        changes.putSession(session);
+        return true;
+    }
+
+    /** Whether the session is open. */
+    public boolean contains(long id) {
+        return sessions.containsKey(id);
+    }
+
+    /** Ends a session, if it is open. */
+    public void end(long id, Changes changes) {
+        Session session = sessions.remove(id);
+        if (session != null) {
+            byDeadline.remove(session);
+            session.forEachOutcome((outcome, sequence) -> changes.deleteOutcome(id, sequence));
+            changes.deleteSession(id);
+        }
+    }
+
+    /**
+     * Begins a command of a session: restarts the session's timeout, and deletes the outcomes that
+     * the command acknowledges.
+     *
+     * @return the session; null if it has ended
+     */
+    public @Nullable Session renew(long id, long acknowledged, Changes changes) {
+        Session session = sessions.get(id);
+        if (session == null) {
+            return null;
+        }
+        if (session.lastMillis != nowMillis) {
+            byDeadline.remove(session);
+            session.lastMillis = nowMillis;
+            byDeadline.add(session);
+        }
+        if (acknowledged > session.acknowledged()) {
+            session.outcomes.raiseFloor(
+                    acknowledged, sequence -> changes.deleteOutcome(id, sequence));
+        }
+        changes.putSession(session);
+        return session;
+    }
+
+    /**
+     * Whether a command without an outcome may run. A late duplicate of an acknowledged command may
+     * not.
+     */
+    public boolean isInWindow(Session session, long sequence) {
+        return sequence > session.acknowledged() && sequence - session.acknowledged() <= windowSize;
+    }
+
+    /** Records the outcome of a command that has run, or a stored outcome. */
+    public void addOutcome(long id, long sequence, Bytes outcome) {
+        Session session = sessions.get(id);
+        if (session == null) {
+            throw new IllegalStateException("the store holds an outcome without session " + id);
+        }
+        check(
+                sequence > session.acknowledged(),
+                "session %d keeps the acknowledged outcome %d",
+                id,
+                sequence);
+        check(
+                isInWindow(session, sequence),
+                "session %d keeps outcome %d, too far above the acknowledged ones",
+                id,
+                sequence);
+        check(
+                session.outcome(sequence) == null,
+                "session %d has executed command %d twice",
+                id,
+                sequence);
+        session.outcomes.put(sequence, outcome);
+    }
+
+    private static void check(boolean holds, String template, long a, long b) {
+        if (!holds) {
+            throw new IllegalStateException(String.format(Locale.ROOT, template, a, b));
+        }
+    }
+}
