@@ -10,6 +10,7 @@ module io.quorate.api {
 
     uses io.quorate.api.CheckpointFormat;
     uses io.quorate.api.EngineProvider;
+    uses io.quorate.api.ReplicaRuntime;
     uses io.quorate.api.StorageProvider;
     uses io.quorate.api.TransportProvider;
 }

@@ -9,8 +9,11 @@ module io.quorate.runtime {
     exports io.quorate.runtime.generation;
     exports io.quorate.runtime.host;
     exports io.quorate.runtime.repair;
+    exports io.quorate.runtime.session;
     exports io.quorate.runtime.storage;
 
+    provides io.quorate.api.ReplicaRuntime with
+            io.quorate.runtime.replica.HostedReplicaRuntime;
     provides io.quorate.api.StorageProvider with
             io.quorate.runtime.storage.MemoryStorageProvider,
             io.quorate.runtime.storage.WalStorageProvider;

@@ -3,10 +3,12 @@ package io.quorate.api;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -20,24 +22,37 @@ import java.util.function.Supplier;
  *                 .engine("raft")
  *                 .transport("grpc")
  *                 .start()) {
- *     replica.awaitLeader(Duration.ofSeconds(30));
- *     replica.propose(Bytes.utf8("add 1"));
+ *     Bytes result = replica.submit(Bytes.utf8("add 1")).toCompletableFuture().join();
  * }
  * }</pre>
  *
- * <p>Every method can be called by any thread. The caller keeps ownership of the state machine:
- * {@link #close} stops using it, but does not close it.
+ * <p>Every method can be called by any thread. Stages complete on threads of the replica, so
+ * functions that are chained to them must not block. The caller keeps ownership of the state
+ * machine: {@link #close} stops using it, but does not close it.
  */
 public final class Replica implements AutoCloseable {
 
-    private static final int HAND_OVER_SECONDS_MAX = 3;
+    /** How long {@link #close} waits for the transfer of leadership, and for submitted commands. */
+    private static final int CLOSE_STEP_SECONDS_MAX = 3;
+
     private static final long POLL_MILLIS = 5;
 
     private final ConsensusEngine engine;
+    private final ReplicaRuntime.Sessions sessions;
+    private final Transport transport;
+    private final StateMachine stateMachine;
     private final OpenParts parts;
 
-    Replica(ConsensusEngine engine, OpenParts parts) {
+    Replica(
+            ConsensusEngine engine,
+            ReplicaRuntime.Sessions sessions,
+            Transport transport,
+            StateMachine stateMachine,
+            OpenParts parts) {
         this.engine = engine;
+        this.sessions = sessions;
+        this.transport = transport;
+        this.stateMachine = stateMachine;
         this.parts = parts;
     }
 
@@ -55,6 +70,49 @@ public final class Replica implements AutoCloseable {
     }
 
     /**
+     * Applies {@code command} exactly once, whichever replica leads. This replica forwards the
+     * command to the leader, and retries through elections and changes of engine until {@link
+     * SubmitLimits#timeout}. Commands that are in flight together may be applied in any order.
+     *
+     * <p>A state that survives a restart must be a {@link DurableStateMachine}. This replica's own
+     * state may lag behind the result; {@link #read} waits for it.
+     *
+     * @return completes with the state machine's result, or with a {@link ConsensusException}.
+     *     After {@link ConsensusError.Timeout} or {@link ConsensusError.LeadershipLost}, the
+     *     command takes effect once or never; after any other error, never
+     */
+    public CompletionStage<Bytes> submit(Bytes command) {
+        return sessions.submit(null, Objects.requireNonNull(command, "command"));
+    }
+
+    /**
+     * As {@link #submit(Bytes)}, for a caller who may repeat the call, at any replica. For {@link
+     * SubmitLimits#keyLifetime}, the same key and command get the first result without being
+     * applied again. The same key with another command fails with {@link ConsensusError.Invalid}.
+     *
+     * @param key an idempotency key of 1 to {@link SubmitLimits#KEY_BYTES_MAX} bytes, such as a
+     *     UUID
+     */
+    public CompletionStage<Bytes> submit(String key, Bytes command) {
+        return sessions.submit(
+                Objects.requireNonNull(key, "key"), Objects.requireNonNull(command, "command"));
+    }
+
+    /**
+     * A view of this replica that submits commands of the state machine's own type.
+     *
+     * @throws IllegalArgumentException if this replica was built with another state machine
+     */
+    // The identity of the object matters, not its contents.
+    @SuppressWarnings("ReferenceEquality")
+    public <C, R> TypedReplica<C, R> typed(TypedStateMachine<C, R> state) {
+        if (state != stateMachine) {
+            throw new IllegalArgumentException("this replica was built with another state machine");
+        }
+        return new TypedReplica<>(this, state);
+    }
+
+    /**
      * Proposes {@code command}, to be decided and applied. Most engines accept proposals only on
      * the leader; other replicas refuse them with {@link ConsensusError.NotLeader}, which names the
      * leader.
@@ -63,12 +121,13 @@ public final class Replica implements AutoCloseable {
      *     ConsensusEngine#propose}
      */
     public CompletionStage<ProposalResult> propose(Bytes command) {
-        return engine.propose(command);
+        return sessions.propose(command);
     }
 
     /**
      * Reads the state machine once it contains every write acknowledged before this call. Any
-     * replica can serve this, if the engine supports reads on followers.
+     * replica can serve this, if the engine supports reads on followers. During an election, the
+     * read waits up to {@link SubmitLimits#timeout}.
      *
      * @param query reads the state machine, on a thread of the engine; it must not block
      * @return completes with the query's result, or with a {@link ConsensusException} if the
@@ -82,18 +141,20 @@ public final class Replica implements AutoCloseable {
      * Reads the state machine as {@link #read(Supplier)} does, with the freshness of {@code mode}.
      */
     public <T> CompletionStage<T> read(ReadMode mode, Supplier<T> query) {
-        return engine.read(mode).thenCompose(readiness -> runQuery(readiness, query));
+        return sessions.read(mode).thenCompose(readiness -> runQuery(readiness, query));
     }
 
     private <T> CompletionStage<T> runQuery(ReadResult readiness, Supplier<T> query) {
         if (readiness instanceof ReadResult.Refused refused) {
             return CompletableFuture.failedStage(refused.error().asException());
         }
-        T result = query.get();
+        BooleanSupplier stillValid = ((ReadResult.Ready) readiness).stillValid();
+        CompletionStage<T> queried =
+                stateMachine instanceof TypedStateMachine<?, ?> typed
+                        ? typed.runQuery(query)
+                        : CompletableFuture.completedStage(query.get());
         // If the lease expired during the query, repeat it as a linearizable read.
-        return ((ReadResult.Ready) readiness).stillValid().getAsBoolean()
-                ? CompletableFuture.completedStage(result)
-                : read(query);
+        return queried.thenCompose(result -> stillValid.getAsBoolean() ? queried : read(query));
     }
 
     /**
@@ -110,7 +171,7 @@ public final class Replica implements AutoCloseable {
             if (status.leader().isPresent()) {
                 return status.leader().get();
             }
-            Optional<ConsensusError> failure = status.failure();
+            Optional<ConsensusError> failure = status.failure().or(sessions::failure);
             if (failure.isPresent()) {
                 throw failure.get().asException();
             }
@@ -123,24 +184,42 @@ public final class Replica implements AutoCloseable {
         }
     }
 
+    /**
+     * Why this replica has stopped by itself: an error of its engine, or damage in its files. Only
+     * a new start helps then.
+     */
+    public Optional<ConsensusError> failure() {
+        return sessions.failure().or(() -> engine.status().failure());
+    }
+
+    /** The status of the links to all peers. */
+    public List<PeerLink> links() {
+        return transport.links();
+    }
+
     /** The engine, for status, events, membership changes and snapshots. */
     public ConsensusEngine engine() {
         return engine;
     }
 
     /**
-     * Transfers leadership if this replica leads, and closes the engine, the transport and the
-     * storage, in this order. Does nothing the second time.
+     * Transfers leadership if this replica leads, gives submitted commands a moment to complete,
+     * and closes the engine, the transport and the storage, in this order. Does nothing the second
+     * time.
      */
     @Override
     public void close() {
         if (parts.areOpen()) {
-            engine.handOver()
-                    .handle((done, failure) -> done)
-                    .toCompletableFuture()
-                    .completeOnTimeout(false, HAND_OVER_SECONDS_MAX, TimeUnit.SECONDS)
-                    .join();
+            awaitBriefly(engine.handOver());
+            awaitBriefly(sessions.drain());
         }
         parts.close();
+    }
+
+    private static void awaitBriefly(CompletionStage<?> step) {
+        step.handle((done, failure) -> true)
+                .toCompletableFuture()
+                .completeOnTimeout(false, CLOSE_STEP_SECONDS_MAX, TimeUnit.SECONDS)
+                .join();
     }
 }

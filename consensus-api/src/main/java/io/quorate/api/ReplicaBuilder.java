@@ -1,10 +1,10 @@
 package io.quorate.api;
 
+import io.quorate.api.ReplicaAssembly.Part;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -26,9 +26,10 @@ public final class ReplicaBuilder {
     private Choice engine = new Choice(null, Map.of());
     private Choice transport = new Choice(null, Map.of());
     private Choice storage = new Choice(DURABLE, Map.of());
-    private EngineFactory factory = EngineProvider::create;
+    private @Nullable EngineFactory factory;
     private EngineLimits engineLimits = EngineLimits.DEFAULT;
     private TransportLimits transportLimits = TransportLimits.DEFAULT;
+    private SubmitLimits submitLimits = SubmitLimits.DEFAULT;
 
     /** A provider's name and settings. A null name selects the only available provider. */
     private record Choice(@Nullable String name, Map<String, String> settings) {
@@ -53,8 +54,6 @@ public final class ReplicaBuilder {
                                     + String.join(", ", providers.names()));
         }
     }
-
-    private record Part<P extends Provider>(P provider, Settings settings) {}
 
     ReplicaBuilder(NodeId self, List<Member> members, Path folder, StateMachine stateMachine) {
         this.self = self;
@@ -127,6 +126,14 @@ public final class ReplicaBuilder {
         return this;
     }
 
+    /**
+     * Sets the timeout of {@link Replica#submit} and of reads, and the limits for idempotency keys.
+     */
+    public ReplicaBuilder limits(SubmitLimits limits) {
+        submitLimits = limits;
+        return this;
+    }
+
     /** Adds a listener, which receives all events, including those of the start. */
     public ReplicaBuilder listener(EngineListener listener) {
         listeners.add(listener);
@@ -137,6 +144,10 @@ public final class ReplicaBuilder {
      * Creates the parts and starts them. If one cannot be created or started, those already opened
      * are closed.
      *
+     * <p>A damaged log or snapshot is repaired first, unless the storage's setting {@code repair}
+     * is off. If that needs data from peers, this method blocks until one supplies them, or the
+     * thread is interrupted.
+     *
      * @throws ConsensusException with {@link ConsensusError.Invalid} if a name, a setting or an
      *     address is wrong, before anything is opened; otherwise with the error of the part that
      *     failed
@@ -145,16 +156,23 @@ public final class ReplicaBuilder {
         Part<EngineProvider> engines = engine.of("engine", Providers.engines());
         Part<TransportProvider> transports = transport.of("transport", Providers.transports());
         Part<StorageProvider> storages = storage.of("storage", Providers.storages());
-        SettingProblem.refuse(engines.provider.problems(engines.settings, members));
-        SettingProblem.refuse(transports.provider.fileProblems(transports.settings, cluster, self));
-        checkAddresses(transports.provider);
-        OpenParts parts = new OpenParts();
-        try {
-            return new Replica(started(engines, transports, storages, parts), parts);
-        } catch (RuntimeException | Error e) {
-            closeAfter(e, parts);
-            throw e;
-        }
+        SettingProblem.refuse(engines.provider().problems(engines.settings(), members));
+        SettingProblem.refuse(
+                transports.provider().fileProblems(transports.settings(), cluster, self));
+        checkAddresses(transports.provider());
+        return new ReplicaAssembly(
+                        cluster,
+                        self,
+                        members,
+                        folder,
+                        stateMachine,
+                        engines,
+                        Optional.ofNullable(factory),
+                        transports,
+                        storages,
+                        new ReplicaAssembly.Limits(engineLimits, transportLimits, submitLimits),
+                        List.copyOf(listeners))
+                .start();
     }
 
     private void checkAddresses(TransportProvider transports) {
@@ -166,68 +184,6 @@ public final class ReplicaBuilder {
             if (problem.isPresent()) {
                 throw invalid("the address of node " + member.id() + ": " + problem.get());
             }
-        }
-    }
-
-    private ConsensusEngine started(
-            Part<EngineProvider> engines,
-            Part<TransportProvider> transports,
-            Part<StorageProvider> storages,
-            OpenParts parts) {
-        String name = engines.provider.name();
-        Storage opened =
-                parts.add(
-                        factory.openStorage(
-                                storages.provider,
-                                new StorageContext(
-                                        cluster, self, name, folder, storages.settings)));
-        Transport connected =
-                parts.add(transports.provider.create(context(engines, transports, opened)));
-        ConsensusEngine created =
-                parts.add(factory.create(engines.provider, context(engines, connected, opened)));
-        listeners.forEach(created::addListener);
-        created.start();
-        connected.start();
-        return created;
-    }
-
-    private TransportContext context(
-            Part<EngineProvider> engines, Part<TransportProvider> transports, Storage opened) {
-        return new TransportContext(
-                new Handshake(
-                        cluster,
-                        self,
-                        opened.incarnation(),
-                        engines.provider.name(),
-                        engines.provider.protocolVersion(),
-                        transportLimits.payloadBytesMax()),
-                members.member(self).orElseThrow().address(),
-                members.members(),
-                transportLimits,
-                transports.settings);
-    }
-
-    private EngineContext context(
-            Part<EngineProvider> engines, Transport connected, Storage opened) {
-        return new EngineContext(
-                cluster,
-                0,
-                0,
-                self,
-                members,
-                connected,
-                opened,
-                stateMachine,
-                engineLimits,
-                engines.settings,
-                Objects.hash(opened.incarnation(), System.nanoTime()));
-    }
-
-    private static void closeAfter(Throwable failure, OpenParts parts) {
-        try {
-            parts.close();
-        } catch (RuntimeException e) {
-            failure.addSuppressed(e);
         }
     }
 

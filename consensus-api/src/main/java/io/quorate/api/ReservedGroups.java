@@ -26,5 +26,8 @@ public final class ReservedGroups {
     /** The repair of damaged files. Reserved on every transport, as are all higher numbers. */
     public static final int REPAIR = 1 << 16;
 
+    /** The commands that a replica forwards for {@link Replica#submit}, and their results. */
+    public static final int SUBMIT = REPAIR + 1;
+
     private ReservedGroups() {}
 }

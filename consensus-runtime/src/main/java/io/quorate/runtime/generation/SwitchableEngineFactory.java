@@ -29,6 +29,11 @@ public final class SwitchableEngineFactory implements EngineFactory {
         this.engines = engines;
     }
 
+    /** The engines that the group may change to. */
+    public Engines engines() {
+        return engines;
+    }
+
     @Override
     public Storage openStorage(StorageProvider provider, StorageContext context) {
         StoredGroup stored = StoredGroup.open(provider::open, context, 0);

@@ -7,6 +7,7 @@ import io.quorate.api.ConsensusException;
 import io.quorate.api.LogFormat;
 import io.quorate.api.Member;
 import io.quorate.api.Settings;
+import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
 import io.quorate.api.StorageProvider;
 import io.quorate.api.Transport;
@@ -77,13 +78,13 @@ public final class RepairableGroup {
      *     later
      */
     public StoredGroup open(Consumer<String> repaired) {
-        return StoredGroup.open(
-                owned -> {
-                    opened = RepairableStorage.open(owned, this::formats, repaired);
-                    return opened.storage();
-                },
-                context,
-                group);
+        return StoredGroup.open(owned -> openStorage(owned, repaired), context, group);
+    }
+
+    /** As {@link #open}, but only if the storage belongs to the engine that {@code owned} names. */
+    public Storage openStorage(StorageContext owned, Consumer<String> repaired) {
+        opened = RepairableStorage.open(owned, this::formats, repaired);
+        return opened.storage();
     }
 
     /** Starts the scrubber for the storage that {@link #open} returned last. */

@@ -1,0 +1,65 @@
+package io.quorate.api;
+
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/** Passes requests straight to the engine, for a class path without a {@link ReplicaRuntime}. */
+final class NoSessions implements ReplicaRuntime.Sessions {
+
+    private final StateMachine stateMachine;
+    private @Nullable ConsensusEngine engine;
+
+    NoSessions(StateMachine stateMachine) {
+        this.stateMachine = stateMachine;
+    }
+
+    @Override
+    public StateMachine stateMachine() {
+        return stateMachine;
+    }
+
+    @Override
+    public void start(ConsensusEngine started) {
+        engine = started;
+    }
+
+    @Override
+    public CompletionStage<Bytes> submit(@Nullable String key, Bytes command) {
+        return CompletableFuture.failedStage(
+                new ConsensusError.Invalid(
+                                "submit needs the module consensus-runtime; add it to the class path of every replica")
+                        .asException());
+    }
+
+    @Override
+    public CompletionStage<ProposalResult> propose(Bytes command) {
+        return Objects.requireNonNull(engine).propose(command);
+    }
+
+    @Override
+    public CompletionStage<ReadResult> read(ReadMode mode) {
+        return Objects.requireNonNull(engine).read(mode);
+    }
+
+    @Override
+    public void proposeBlank() {}
+
+    @Override
+    public CompletionStage<Void> drain() {
+        return CompletableFuture.allOf();
+    }
+
+    @Override
+    public void fail(ConsensusError error) {}
+
+    @Override
+    public Optional<ConsensusError> failure() {
+        return Optional.empty();
+    }
+
+    @Override
+    public void close() {}
+}

@@ -1,0 +1,61 @@
+package io.quorate.api;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
+
+/**
+ * Keeps queries and changes of a state apart. A query never waits for the lock, since it arrives on
+ * a thread of the engine: if the state is in use, the thread that uses it runs the query
+ * afterwards.
+ */
+final class StateLock {
+
+    private final Semaphore permit = new Semaphore(1);
+
+    /** Each entry runs a query, and returns the task that completes the query's future. */
+    private final Queue<Supplier<Runnable>> queries = new ConcurrentLinkedQueue<>();
+
+    /** Waits for exclusive use of the state. */
+    void lock() {
+        permit.acquireUninterruptibly();
+    }
+
+    void unlock() {
+        permit.release();
+        runQueries();
+    }
+
+    <T> CompletionStage<T> query(Supplier<T> query) {
+        CompletableFuture<T> future = new CompletableFuture<>();
+        queries.add(
+                () -> {
+                    try {
+                        T result = query.get();
+                        return () -> future.complete(result);
+                    } catch (RuntimeException | Error e) {
+                        return () -> future.completeExceptionally(e);
+                    }
+                });
+        runQueries();
+        return future;
+    }
+
+    /** Callbacks run after the permit is released, and may queue further queries. */
+    private void runQueries() {
+        // A waiting change goes first, and runs the remaining queries when it unlocks.
+        while (!queries.isEmpty() && !permit.hasQueuedThreads() && permit.tryAcquire()) {
+            List<Runnable> completions = new ArrayList<>();
+            for (Supplier<Runnable> next = queries.poll(); next != null; next = queries.poll()) {
+                completions.add(next.get());
+            }
+            permit.release();
+            completions.forEach(Runnable::run);
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package io.quorate.api;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * A {@link Replica} of a {@link TypedStateMachine}, with that state machine's types. A command
+ * whose {@code execute} throws completes with a {@link CommandFailedException}.
+ *
+ * @param <C> the type of commands
+ * @param <R> the type of results
+ */
+public final class TypedReplica<C, R> implements AutoCloseable {
+
+    private final Replica replica;
+    private final TypedStateMachine<C, R> state;
+
+    TypedReplica(Replica replica, TypedStateMachine<C, R> state) {
+        this.replica = replica;
+        this.state = state;
+    }
+
+    /** As {@link Replica#submit(Bytes)}. If the codec fails, nothing is submitted. */
+    public CompletionStage<R> submit(C command) {
+        return submit(command, replica::submit);
+    }
+
+    /** As {@link Replica#submit(String, Bytes)}. If the codec fails, nothing is submitted. */
+    public CompletionStage<R> submit(String key, C command) {
+        return submit(command, encoded -> replica.submit(key, encoded));
+    }
+
+    private CompletionStage<R> submit(C command, Function<Bytes, CompletionStage<Bytes>> submit) {
+        Bytes encoded;
+        try {
+            encoded = state.encodeCommand(command);
+        } catch (RuntimeException e) {
+            return CompletableFuture.failedStage(
+                    new ConsensusException(new ConsensusError.Invalid(e.toString()), e));
+        }
+        return submit.apply(encoded).thenApply(state::decodeResult);
+    }
+
+    /** As {@link Replica#read(Supplier)}. The query must not return a mutable part of the state. */
+    public <T> CompletionStage<T> read(Supplier<T> query) {
+        return replica.read(query);
+    }
+
+    /** The replica, for its status and its engine. */
+    public Replica replica() {
+        return replica;
+    }
+
+    /** Closes the replica. */
+    @Override
+    public void close() {
+        replica.close();
+    }
+}

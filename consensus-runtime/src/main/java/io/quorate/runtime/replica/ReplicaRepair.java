@@ -1,0 +1,153 @@
+package io.quorate.runtime.replica;
+
+import io.quorate.api.ConsensusEngine;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
+import io.quorate.api.Member;
+import io.quorate.api.NodeId;
+import io.quorate.api.ReplicaRuntime;
+import io.quorate.api.Storage;
+import io.quorate.api.StorageContext;
+import io.quorate.api.StorageProvider;
+import io.quorate.api.Transport;
+import io.quorate.runtime.repair.RepairableGroup;
+import io.quorate.runtime.repair.Scrubber;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.UUID;
+import java.util.function.BiFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Repairs and scrubs the storage of a {@code Replica}, and logs what it finds. */
+final class ReplicaRepair implements ReplicaRuntime.LogRepair {
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicaRepair.class);
+
+    private final RepairableGroup files;
+    private final StorageProvider provider;
+    private final NodeId self;
+
+    ReplicaRepair(RepairableGroup files, StorageProvider provider, NodeId self) {
+        this.files = files;
+        this.provider = provider;
+        this.self = self;
+    }
+
+    @Override
+    public StorageProvider storage() {
+        return new RepairableProvider();
+    }
+
+    @Override
+    public void repair(
+            ConsensusError.Corrupt damage,
+            long applied,
+            List<Member> members,
+            BiFunction<UUID, String, Transport> transports) {
+        logProgress("has found: " + damage.message());
+        try {
+            files.repair(
+                            damage,
+                            OptionalLong.of(applied),
+                            members,
+                            transports::apply,
+                            this::logProgress)
+                    .ifPresent(
+                            source ->
+                                    logRepaired(
+                                            damage.file()
+                                                    + " was damaged or missing, and the repair took "
+                                                    + source));
+        } catch (ConsensusException e) {
+            if (e.error() instanceof ConsensusError.Corrupt) {
+                // Callers need the damaged file; the cause says why it cannot be repaired.
+                throw new ConsensusException(damage, e);
+            }
+            throw e;
+        }
+    }
+
+    @Override
+    public AutoCloseable scrub(
+            ConsensusEngine engine, Transport transport, ReplicaRuntime.Sessions sessions) {
+        return files.startScrubber(
+                engine, transport, new ScrubbedReplica(engine, transport, sessions));
+    }
+
+    private void logProgress(String progress) {
+        LOG.warn("node {} {}", self, progress);
+    }
+
+    private void logRepaired(String what) {
+        LOG.warn("node {} is repaired: {}", self, what);
+    }
+
+    private final class ScrubbedReplica implements Scrubber.Owner {
+        private final ConsensusEngine engine;
+        private final Transport transport;
+        private final ReplicaRuntime.Sessions sessions;
+
+        ScrubbedReplica(
+                ConsensusEngine engine, Transport transport, ReplicaRuntime.Sessions sessions) {
+            this.engine = engine;
+            this.transport = transport;
+            this.sessions = sessions;
+        }
+
+        @Override
+        public long scrubState() {
+            return 0;
+        }
+
+        @Override
+        public void proposeBlank() {
+            sessions.proposeBlank();
+        }
+
+        @Override
+        public void withdraw(ConsensusError why) {
+            sessions.fail(why);
+            transport.close();
+        }
+
+        @Override
+        public void repaired(String what) {
+            logRepaired(what);
+        }
+
+        @Override
+        public void stop(ConsensusError why) {
+            LOG.error("node {} stops, and a restart repairs what it can: {}", self, why.message());
+            sessions.fail(why);
+            engine.close();
+        }
+    }
+
+    /** The provider of the storage {@code wal}, opening it with the files that a repair needs. */
+    private final class RepairableProvider implements StorageProvider {
+        @Override
+        public String name() {
+            return provider.name();
+        }
+
+        @Override
+        public String description() {
+            return provider.description();
+        }
+
+        @Override
+        public boolean survivesProcess() {
+            return provider.survivesProcess();
+        }
+
+        @Override
+        public Storage open(StorageContext context) {
+            return files.openStorage(context, ReplicaRepair.this::logRepaired);
+        }
+
+        @Override
+        public void destroy(StorageContext context) {
+            provider.destroy(context);
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** Connects a {@code Replica} to the sessions and the repair of this module. */
+@NullMarked
+package io.quorate.runtime.replica;
+
+import org.jspecify.annotations.NullMarked;

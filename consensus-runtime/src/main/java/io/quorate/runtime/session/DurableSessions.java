@@ -1,0 +1,67 @@
+package io.quorate.runtime.session;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Decision;
+import io.quorate.api.DurableStateMachine;
+import io.quorate.api.StateMachine;
+import io.quorate.api.StateSnapshot;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/** Adds sessions to a state on disk, which commits their rows together with its own data. */
+final class DurableSessions implements StateMachine {
+
+    private final DurableStateMachine state;
+    private final SessionRows rows;
+    private final Deduplicator deduplicator;
+
+    /**
+     * @param rows must track the changes of {@code deduplicator}
+     */
+    DurableSessions(DurableStateMachine state, SessionRows rows, Deduplicator deduplicator) {
+        this.state = state;
+        this.rows = rows;
+        this.deduplicator = deduplicator;
+        deduplicator.load(state.sessionRows());
+    }
+
+    @Override
+    public long lastApplied() {
+        return state.lastApplied();
+    }
+
+    @Override
+    public List<Bytes> apply(List<Decision> decisions) {
+        List<Bytes> results = new ArrayList<>(decisions.size());
+        Function<Decision, Bytes> execute = state::execute;
+        for (Decision decision : decisions) {
+            results.add(deduplicator.apply(decision, execute));
+        }
+        state.commit(decisions.get(decisions.size() - 1).position(), rows.takeChanges());
+        return results;
+    }
+
+    @Override
+    public void skipTo(long position) {
+        state.skipTo(position);
+    }
+
+    @Override
+    public StateSnapshot prepareSnapshot() {
+        return state.prepareSnapshot();
+    }
+
+    @Override
+    public void restore(long position, InputStream in) throws IOException {
+        state.restore(position, in);
+        deduplicator.load(state.sessionRows());
+        deduplicator.onPlainCommands();
+    }
+
+    /** Does nothing: the application owns its state machine. */
+    @Override
+    public void close() {}
+}

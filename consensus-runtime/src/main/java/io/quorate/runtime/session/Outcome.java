@@ -1,0 +1,60 @@
+package io.quorate.runtime.session;
+
+import io.quorate.api.Bytes;
+import java.util.List;
+
+/**
+ * The outcome of one attempt to apply a {@link SessionCommand}. An application's result is encoded
+ * as itself, unless it begins with the mark that all other outcomes have.
+ *
+ * @param detail the application's result, or what the kind describes
+ */
+record Outcome(Kind kind, Bytes detail) {
+
+    /** The ordinals are stored. */
+    enum Kind {
+        /** The command has taken effect, in this attempt or an earlier one. */
+        APPLIED,
+        /** A session was opened; the detail is its ID in decimal. */
+        OPENED,
+        /** The session has expired, so an earlier attempt may have taken effect. */
+        SESSION_EXPIRED,
+        /** The idempotency key belongs to another command. This outcome is final. */
+        KEY_REUSED,
+        /** The group remembers as many idempotency keys as it may. This outcome is final. */
+        TOO_MANY_KEYS,
+        /** This attempt has failed, and another one may succeed; the detail says why. */
+        RETRY
+    }
+
+    private static final List<Kind> KINDS = List.of(Kind.values());
+
+    static Outcome applied(Bytes result) {
+        return new Outcome(Kind.APPLIED, result);
+    }
+
+    static Outcome of(Kind kind) {
+        return new Outcome(kind, Bytes.EMPTY);
+    }
+
+    static Outcome retry(String reason) {
+        return new Outcome(Kind.RETRY, Bytes.utf8(reason));
+    }
+
+    Bytes encode() {
+        if (kind == Kind.APPLIED && !SessionCommand.isMarked(detail)) {
+            return detail;
+        }
+        byte[] bytes = new byte[SessionCommand.MARK.size() + 1 + detail.size()];
+        detail.copyTo(SessionCommand.header((byte) KINDS.indexOf(kind), bytes));
+        return Bytes.wrap(bytes);
+    }
+
+    static Outcome decode(Bytes encoded) {
+        if (!SessionCommand.isMarked(encoded)) {
+            return applied(encoded);
+        }
+        int at = SessionCommand.MARK.size();
+        return new Outcome(KINDS.get(encoded.get(at)), encoded.slice(at + 1, encoded.size()));
+    }
+}

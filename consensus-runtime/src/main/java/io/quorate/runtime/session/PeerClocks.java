@@ -1,0 +1,106 @@
+package io.quorate.runtime.session;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.EngineContext;
+import io.quorate.api.EngineStatus;
+import io.quorate.api.Member;
+import io.quorate.api.Membership;
+import io.quorate.api.NodeId;
+import io.quorate.api.PeerLink;
+import io.quorate.api.session.ClockReadings;
+import io.quorate.api.session.GroupTime;
+import io.quorate.runtime.support.Fields;
+import java.io.DataInputStream;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * Exchanges clock readings with the members while commands are submitted, and estimates the group's
+ * time from them. A member that has sent a reading also supports sessions. Thread-safe.
+ */
+final class PeerClocks {
+
+    private static final long REFRESH_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /** The interval of requests while a member has never answered. */
+    private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private final EngineContext context;
+    private final SubmitLink link;
+    private final ClockReadings readings;
+    private final GroupTime time;
+    private final Set<NodeId> answered = ConcurrentHashMap.newKeySet();
+    private final Map<NodeId, Long> askedNanos = new ConcurrentHashMap<>();
+
+    /**
+     * @param applied returns the group's time in the applied state
+     */
+    PeerClocks(
+            EngineContext context, SubmitLink link, ClockReadings readings, LongSupplier applied) {
+        this.context = context;
+        this.link = link;
+        this.readings = readings;
+        this.time = new GroupTime(readings, applied);
+    }
+
+    /** Asks the members whose readings are missing or old. */
+    void poll(Membership members, long nowNanos) {
+        for (Member member : members.members()) {
+            NodeId peer = member.id();
+            Long asked = askedNanos.get(peer);
+            long interval = answered.contains(peer) ? REFRESH_NANOS : RETRY_NANOS;
+            if (!peer.equals(context.self()) && (asked == null || nowNanos - asked >= interval)) {
+                askedNanos.put(peer, nowNanos);
+                send(peer, SubmitLink.Kind.CLOCK_REQUEST);
+            }
+        }
+    }
+
+    private void send(NodeId peer, SubmitLink.Kind kind) {
+        link.send(
+                peer,
+                kind,
+                new SubmitLink.Item(
+                        0, 0, Fields.write(out -> out.writeLong(readings.ownMillis()))));
+    }
+
+    void onReading(NodeId peer, Bytes reading, boolean isRequest) {
+        readings.record(peer, Fields.read(reading, DataInputStream::readLong));
+        answered.add(peer);
+        if (isRequest) {
+            send(peer, SubmitLink.Kind.CLOCK);
+        }
+    }
+
+    /**
+     * The timestamp for a new command. This node's clock counts only once it was compared with a
+     * peer's, since a clock that is ahead would expire all sessions and keys. Until then the result
+     * is empty, unless this node leads without any peer to ask.
+     */
+    OptionalLong timestamp(EngineStatus status) {
+        if (readings.knowsOthers() || status.membership().members().size() == 1) {
+            return OptionalLong.of(time.getAsLong());
+        }
+        return status.leading() && connected().isEmpty()
+                ? OptionalLong.of(time.continued())
+                : OptionalLong.empty();
+    }
+
+    /** Whether this node or the peer is known to support sessions. */
+    boolean supportsSessions(NodeId node) {
+        return node.equals(context.self()) || answered.contains(node);
+    }
+
+    /** The peers that the transport is connected to. */
+    List<NodeId> connected() {
+        return context.transport().links().stream()
+                .filter(PeerLink::connected)
+                .map(PeerLink::peer)
+                .toList();
+    }
+}

@@ -1,0 +1,104 @@
+package io.quorate.runtime.session;
+
+import io.quorate.api.Burst;
+import io.quorate.api.Capability;
+import io.quorate.api.ConsensusEngine;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ReadMode;
+import io.quorate.api.ReadResult;
+import io.quorate.runtime.host.Lanes;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Retries the reads that the engine refuses during an election or a change of engine. Thread-safe.
+ */
+final class ReadRetries {
+
+    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
+    private record Read(ReadMode mode, long deadlineNanos, CompletableFuture<ReadResult> result) {}
+
+    private final ConsensusEngine engine;
+    private final Lanes lanes;
+    private final long timeoutNanos;
+    private final int waitingMax;
+    private List<Read> waiting = new ArrayList<>();
+    private volatile @Nullable ConsensusError failure;
+
+    ReadRetries(ConsensusEngine engine, Lanes lanes, Duration timeout, int waitingMax) {
+        this.engine = engine;
+        this.lanes = lanes;
+        this.timeoutNanos = timeout.toNanos();
+        this.waitingMax = waitingMax;
+    }
+
+    CompletionStage<ReadResult> read(ReadMode mode) {
+        Read read = new Read(mode, lanes.nanoTime() + timeoutNanos, new CompletableFuture<>());
+        attempt(read);
+        return read.result;
+    }
+
+    private void attempt(Read read) {
+        ConsensusError error = failure;
+        if (error != null) {
+            read.result.complete(new ReadResult.Refused(error));
+            return;
+        }
+        engine.read(read.mode)
+                .thenAccept(
+                        result -> {
+                            if (!(result instanceof ReadResult.Refused refused
+                                    && isTemporary(refused.error())
+                                    && postpone(read))) {
+                                read.result.complete(result);
+                            }
+                        });
+    }
+
+    private boolean isTemporary(ConsensusError error) {
+        return engine.capabilities().contains(Capability.FAIL_OVER)
+                && (error instanceof ConsensusError.NotLeader
+                        || error instanceof ConsensusError.NoQuorum
+                        || error instanceof ConsensusError.LeadershipLost
+                        || error instanceof ConsensusError.Timeout);
+    }
+
+    /** Returns false if the read cannot wait any longer. */
+    private synchronized boolean postpone(Read read) {
+        if (failure != null
+                || waiting.size() >= waitingMax
+                || lanes.nanoTime() - read.deadlineNanos >= 0) {
+            return false;
+        }
+        if (waiting.isEmpty()) {
+            lanes.loopAfter(PAUSE_NANOS, this::retry);
+        }
+        waiting.add(read);
+        return true;
+    }
+
+    private void retry() {
+        List<Read> due;
+        synchronized (this) {
+            due = waiting;
+            waiting = new ArrayList<>();
+        }
+        Burst.run(() -> due.forEach(this::attempt));
+    }
+
+    /** Refuses the waiting reads and all later ones. */
+    void fail(ConsensusError error) {
+        synchronized (this) {
+            if (failure == null) {
+                failure = error;
+            }
+        }
+        retry();
+    }
+}

@@ -1,0 +1,258 @@
+package io.quorate.runtime.session;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.ConsensusEngine;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.DurableStateMachine;
+import io.quorate.api.EngineContext;
+import io.quorate.api.NodeId;
+import io.quorate.api.ProposalResult;
+import io.quorate.api.ReadMode;
+import io.quorate.api.ReadResult;
+import io.quorate.api.ReplicaRuntime;
+import io.quorate.api.StateMachine;
+import io.quorate.api.SubmitLimits;
+import io.quorate.api.session.ClockReadings;
+import io.quorate.runtime.host.Lanes;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The sessions of one replica: the {@link Deduplicator} around its state machine, the {@link
+ * Submitter} of its own commands, and the relay for the commands that peers forward. It uses only
+ * the given lanes and clock, so the simulator runs it too.
+ */
+public final class ReplicaSessions implements ReplicaRuntime.Sessions {
+
+    /** The parts that need the engine. */
+    private record Running(
+            ConsensusEngine engine,
+            SessionProposer proposer,
+            Submitter submitter,
+            ReadRetries reads) {}
+
+    private final EngineContext context;
+    private final SubmitLimits limits;
+    private final Lanes lanes;
+    private final SubmitLink link;
+    private final Deduplicator deduplicator;
+    private final PeerClocks clocks;
+    private final StateMachine stateMachine;
+
+    /** Whether the state survives restarts, but cannot store sessions. */
+    private final boolean lacksRows;
+
+    private volatile @Nullable Running running;
+    private @Nullable ConsensusError failure;
+
+    /**
+     * Wraps the state machine of the context.
+     *
+     * @param context its seed must differ between boots
+     * @param lanes runs the timers; closed by {@link #close}
+     * @param wallMillis this node's clock, in milliseconds since 1970
+     * @throws ConsensusException with {@link ConsensusError.Invalid} if the state has lost its
+     *     sessions
+     */
+    public ReplicaSessions(
+            EngineContext context, SubmitLimits limits, Lanes lanes, LongSupplier wallMillis) {
+        StateMachine state = context.stateMachine();
+        SessionRows rows = new SessionRows(state instanceof DurableStateMachine);
+        FirstSessionMarker marker = new FirstSessionMarker(context.storage(), context.group());
+        this.context = context;
+        this.limits = limits;
+        this.lanes = lanes;
+        this.link = new SubmitLink(context);
+        this.deduplicator = new Deduplicator(rows, this::onApplied);
+        this.clocks =
+                new PeerClocks(
+                        context,
+                        link,
+                        new ClockReadings(wallMillis, lanes::nanoTime),
+                        deduplicator::timeMillis);
+        this.stateMachine = wrap(state, rows, deduplicator, marker::set);
+        long applied = state.lastApplied();
+        this.lacksRows = applied > 0 && !(state instanceof DurableStateMachine);
+        if (applied > 0) {
+            deduplicator.onPlainCommands();
+        }
+        if (!deduplicator.isInUse() && marker.isReachedBy(applied)) {
+            throw new ConsensusError.Invalid(
+                            "the state machine starts at position "
+                                    + applied
+                                    + " without the sessions of submit. Start with an empty state, which the replica then rebuilds."
+                                    + " A state that survives restarts must be a DurableStateMachine")
+                    .asException();
+        }
+    }
+
+    /**
+     * Adds sessions to a state machine that belongs to no replica, such as the reference of a test.
+     */
+    public static StateMachine withSessions(StateMachine state) {
+        SessionRows rows = new SessionRows(state instanceof DurableStateMachine);
+        return wrap(
+                state,
+                rows,
+                new Deduplicator(rows, (session, sequence, outcome) -> {}),
+                position -> {});
+    }
+
+    private static StateMachine wrap(
+            StateMachine state, SessionRows rows, Deduplicator deduplicator, LongConsumer marker) {
+        return state instanceof DurableStateMachine durable
+                ? new DurableSessions(durable, rows, deduplicator)
+                : new MemorySessions(state, deduplicator, marker);
+    }
+
+    @Override
+    public StateMachine stateMachine() {
+        return stateMachine;
+    }
+
+    @Override
+    public void start(ConsensusEngine engine) {
+        SessionProposer proposer =
+                new SessionProposer(engine, deduplicator, clocks, lanes::nanoTime);
+        Route route = new Route(context.self(), engine, link, clocks, proposer);
+
+        running =
+                new Running(
+                        engine,
+                        proposer,
+                        new Submitter(
+                                route, lanes, context.limits(), limits.timeout(), context.seed()),
+                        new ReadRetries(
+                                engine,
+                                lanes,
+                                limits.timeout(),
+                                context.limits().pendingReadsMax()));
+        link.listen(this::onItem);
+    }
+
+    private Running running() {
+        return Objects.requireNonNull(running, "the sessions are not started");
+    }
+
+    private void onItem(NodeId from, SubmitLink.Kind kind, SubmitLink.Item item) {
+        switch (kind) {
+            case COMMAND ->
+                    running()
+                            .proposer
+                            .propose(
+                                    item.body(),
+                                    outcome ->
+                                            link.send(
+                                                    from,
+                                                    SubmitLink.Kind.OUTCOME,
+                                                    new SubmitLink.Item(
+                                                            item.session(),
+                                                            item.sequence(),
+                                                            outcome)));
+            case OUTCOME ->
+                    running().submitter.onOutcome(item.session(), item.sequence(), item.body());
+            case CLOCK_REQUEST, CLOCK ->
+                    clocks.onReading(from, item.body(), kind == SubmitLink.Kind.CLOCK_REQUEST);
+        }
+    }
+
+    /** The leader cannot send an outcome that exceeds an envelope, so this replica uses its own. */
+    private void onApplied(long session, long sequence, Bytes outcome) {
+        if (!link.fits(outcome) && running != null) {
+            lanes.loop(() -> running().submitter.onOutcome(session, sequence, outcome));
+        }
+    }
+
+    @Override
+    public CompletionStage<Bytes> submit(@Nullable String name, Bytes command) {
+        SessionCommand.Key key =
+                name == null
+                        ? null
+                        : new SessionCommand.Key(
+                                limits.keyLifetime().toMillis(),
+                                limits.keysMax(),
+                                Bytes.utf8(name));
+        ConsensusError problem = problemOf(key, command);
+        return problem == null
+                ? running().submitter.submit(key, command)
+                : CompletableFuture.failedFuture(problem.asException());
+    }
+
+    private @Nullable ConsensusError problemOf(SessionCommand.@Nullable Key key, Bytes command) {
+        if (lacksRows) {
+            return new ConsensusError.Invalid(
+                    "submit needs a state machine that starts empty, or a DurableStateMachine; this one has kept its state over a restart");
+        }
+        if (key != null
+                && (key.name().isEmpty() || key.name().size() > SubmitLimits.KEY_BYTES_MAX)) {
+            return new ConsensusError.Invalid(
+                    "an idempotency key has 1 to "
+                            + SubmitLimits.KEY_BYTES_MAX
+                            + " bytes, not "
+                            + key.name().size());
+        }
+        int bytesMax = context.limits().commandBytesMax() - SessionCommand.Call.overhead(key);
+        return command.size() > bytesMax
+                ? new ConsensusError.TooLarge("a submitted command", command.size(), bytesMax)
+                : null;
+    }
+
+    @Override
+    public CompletionStage<ProposalResult> propose(Bytes command) {
+        return SessionCommand.isMarked(command)
+                ? CompletableFuture.completedFuture(
+                        new ProposalResult.Refused(
+                                new ConsensusError.Invalid(
+                                        "commands that begin with "
+                                                + SessionCommand.MARK.toHex()
+                                                + " are reserved for sessions")))
+                : running().engine.propose(command);
+    }
+
+    @Override
+    public CompletionStage<ReadResult> read(ReadMode mode) {
+        return running().reads.read(mode);
+    }
+
+    @Override
+    public void proposeBlank() {
+        running().proposer.propose(new SessionCommand.Blank().encode(), outcome -> {});
+    }
+
+    @Override
+    public CompletionStage<Void> drain() {
+        return running().submitter.drain();
+    }
+
+    @Override
+    public synchronized Optional<ConsensusError> failure() {
+        return Optional.ofNullable(failure);
+    }
+
+    @Override
+    public void fail(ConsensusError error) {
+        synchronized (this) {
+            failure = failure == null ? error : failure;
+        }
+        refuseAll(error);
+    }
+
+    private void refuseAll(ConsensusError error) {
+        running().submitter.fail(error);
+        running().reads.fail(error);
+    }
+
+    @Override
+    public void close() {
+        if (running != null) {
+            link.close();
+            refuseAll(new ConsensusError.Closed());
+        }
+        lanes.close();
+    }
+}

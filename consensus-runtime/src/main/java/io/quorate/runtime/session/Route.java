@@ -1,0 +1,90 @@
+package io.quorate.runtime.session;
+
+import io.quorate.api.ConsensusEngine;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.EngineStatus;
+import io.quorate.api.NodeId;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Sends session commands to the leader, be it this node or a peer. Thread-safe. */
+final class Route {
+
+    /** How long a {@link View} is reused. */
+    private static final long VIEW_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+    /**
+     * What this node knows about the group at one moment.
+     *
+     * @param leader the leader; this node if none is known, since its engine then says why
+     * @param timestamp see {@link PeerClocks#timestamp}
+     * @param failure why the engine has stopped
+     */
+    record View(
+            long atNanos,
+            NodeId leader,
+            OptionalLong timestamp,
+            Optional<ConsensusError> failure) {}
+
+    private final NodeId self;
+    private final ConsensusEngine engine;
+    private final SubmitLink link;
+    private final PeerClocks clocks;
+    private final SessionProposer proposer;
+    private volatile @Nullable View view;
+
+    Route(
+            NodeId self,
+            ConsensusEngine engine,
+            SubmitLink link,
+            PeerClocks clocks,
+            SessionProposer proposer) {
+        this.self = self;
+        this.engine = engine;
+        this.link = link;
+        this.clocks = clocks;
+        this.proposer = proposer;
+    }
+
+    View view(long nowNanos) {
+        View known = view;
+        if (known != null && nowNanos - known.atNanos < VIEW_NANOS) {
+            return known;
+        }
+        EngineStatus status = engine.status();
+        clocks.poll(status.membership(), nowNanos);
+        Optional<ConsensusError> failure =
+                status.health() == EngineStatus.Health.CLOSED
+                        ? Optional.of(new ConsensusError.Closed())
+                        : status.failure();
+        View fresh =
+                new View(nowNanos, status.leader().orElse(self), clocks.timestamp(status), failure);
+        view = fresh;
+        return fresh;
+    }
+
+    boolean isLocal(NodeId leader) {
+        return leader.equals(self);
+    }
+
+    /**
+     * Sends a command. If this node leads, the listener gets the outcome; a peer replies through
+     * the link.
+     */
+    void send(NodeId leader, SubmitLink.Item command, Deduplicator.Listener listener) {
+        if (isLocal(leader)) {
+            proposer.propose(
+                    command.body(),
+                    outcome -> listener.onOutcome(command.session(), command.sequence(), outcome));
+        } else {
+            link.send(leader, SubmitLink.Kind.COMMAND, command);
+        }
+    }
+
+    /** Describes the engine's state for an error message. */
+    String explain() {
+        return engine.explain();
+    }
+}

@@ -1,0 +1,141 @@
+package io.quorate.runtime.session;
+
+import io.quorate.api.Bytes;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A command of the log that the {@link Deduplicator} interprets. Numbers are big-endian.
+ *
+ * <p>Each {@code timeMillis} is the group's time as the submitting replica estimates it.
+ */
+sealed interface SessionCommand {
+
+    /**
+     * The prefix of these commands, of special outcomes, and of snapshots that contain sessions.
+     */
+    Bytes MARK = Bytes.wrap(new byte[] {0, -11, 83, 117, 98, 45, -62, 113});
+
+    /** How far a sequence number may be above the highest acknowledged one. */
+    int WINDOW_SIZE = 4_096;
+
+    byte BLANK = 0;
+    byte OPEN = 1;
+    byte CALL = 2;
+    byte KEYED_CALL = 3;
+
+    Bytes encode();
+
+    /** A command without effect. */
+    record Blank() implements SessionCommand {
+        @Override
+        public Bytes encode() {
+            byte[] bytes = new byte[MARK.size() + 1];
+            header(BLANK, bytes);
+            return Bytes.wrap(bytes);
+        }
+    }
+
+    /** Opens a session, whose ID is this command's position. */
+    record Open(long timeMillis, long timeoutMillis) implements SessionCommand {
+        @Override
+        public Bytes encode() {
+            byte[] bytes = new byte[MARK.size() + 1 + 2 * Long.BYTES];
+            header(OPEN, bytes).putLong(timeMillis).putLong(timeoutMillis);
+            return Bytes.wrap(bytes);
+        }
+    }
+
+    /**
+     * An application's command within a session.
+     *
+     * @param sequence its number in the session, from 1 up; the same in each retry
+     * @param acknowledged the commands up to this number will not be sent again
+     */
+    record Call(
+            long timeMillis,
+            long session,
+            long sequence,
+            long acknowledged,
+            @Nullable Key key,
+            Bytes command)
+            implements SessionCommand {
+
+        /** The bytes that the encoding adds to the application's command. */
+        static int overhead(@Nullable Key key) {
+            int plain = MARK.size() + 1 + 3 * Long.BYTES + Short.BYTES;
+            return key == null ? plain : plain + Long.BYTES + Integer.BYTES + 1 + key.name.size();
+        }
+
+        @Override
+        public Bytes encode() {
+            byte[] bytes = new byte[overhead(key) + command.size()];
+            ByteBuffer out = header(key == null ? CALL : KEYED_CALL, bytes);
+            out.putLong(timeMillis).putLong(session).putLong(sequence);
+            out.putShort((short) (sequence - acknowledged));
+            if (key != null) {
+                out.putLong(key.lifetimeMillis).putInt(key.keysMax).put((byte) key.name.size());
+                key.name.copyTo(out);
+            }
+            command.copyTo(out);
+            return Bytes.wrap(bytes);
+        }
+    }
+
+    /** An idempotency key, with the {@link SubmitLimits} of the submitting replica. */
+    record Key(long lifetimeMillis, int keysMax, Bytes name) {}
+
+    /** Whether a command or a result begins with {@link #MARK}. */
+    static boolean isMarked(Bytes bytes) {
+        return bytes.size() >= MARK.size() && bytes.get(0) == 0 && bytes.startsWith(MARK);
+    }
+
+    /** Writes the mark and the kind, and returns a buffer for the rest of the bytes. */
+    static ByteBuffer header(byte kind, byte[] bytes) {
+        ByteBuffer out = ByteBuffer.wrap(bytes);
+        MARK.copyTo(out);
+        return out.put(kind);
+    }
+
+    /**
+     * Decodes a marked command.
+     *
+     * @throws RuntimeException if a newer build wrote it. The replica must stop, not skip the
+     *     command, because other replicas may apply it
+     */
+    static SessionCommand decode(Bytes command) {
+        ByteBuffer in = command.asByteBuffer().position(MARK.size());
+        byte kind = in.get();
+        return switch (kind) {
+            case BLANK -> new Blank();
+            case OPEN -> new Open(in.getLong(), in.getLong());
+            case CALL, KEYED_CALL -> decodeCall(command, in, kind == KEYED_CALL);
+            default ->
+                    throw new IllegalArgumentException(
+                            "a session command of kind "
+                                    + kind
+                                    + " needs a newer version of Quorate");
+        };
+    }
+
+    private static Call decodeCall(Bytes command, ByteBuffer in, boolean hasKey) {
+        long timeMillis = in.getLong();
+        long session = in.getLong();
+        long sequence = in.getLong();
+        long acknowledged = sequence - in.getShort();
+        Key key = hasKey ? new Key(in.getLong(), in.getInt(), readName(in)) : null;
+        return new Call(
+                timeMillis,
+                session,
+                sequence,
+                acknowledged,
+                key,
+                command.slice(in.position(), command.size()));
+    }
+
+    private static Bytes readName(ByteBuffer in) {
+        byte[] name = new byte[Byte.toUnsignedInt(in.get())];
+        in.get(name);
+        return Bytes.wrap(name);
+    }
+}

@@ -1,0 +1,98 @@
+package io.quorate.runtime.session;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.ConsensusEngine;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.Member;
+import io.quorate.api.Membership;
+import io.quorate.api.NodeId;
+import io.quorate.api.ProposalResult;
+import io.quorate.api.ReadMode;
+import io.quorate.api.ReadResult;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/**
+ * Proposes session commands to the local engine, for this replica and for peers that forward them.
+ *
+ * <p>A build without sessions would pass these commands to its state machine as they are. So the
+ * group's first one is proposed only once no member may run such a build.
+ */
+final class SessionProposer {
+
+    private final ConsensusEngine engine;
+    private final Deduplicator deduplicator;
+    private final PeerClocks clocks;
+    private final LongSupplier nanoTime;
+
+    SessionProposer(
+            ConsensusEngine engine,
+            Deduplicator deduplicator,
+            PeerClocks clocks,
+            LongSupplier nanoTime) {
+        this.engine = engine;
+        this.deduplicator = deduplicator;
+        this.clocks = clocks;
+        this.nanoTime = nanoTime;
+    }
+
+    /** Proposes a command, and passes its encoded {@link Outcome} to the callback. */
+    void propose(Bytes command, Consumer<Bytes> callback) {
+        if (deduplicator.isInUse()) {
+            proposeNow(command, callback);
+            return;
+        }
+        // After the read, the local state shows whether the group has a history or sessions.
+        engine.read(ReadMode.LINEARIZABLE)
+                .thenAccept(
+                        read -> {
+                            Optional<String> obstacle =
+                                    read instanceof ReadResult.Refused refused
+                                            ? Optional.of(refused.error().message())
+                                            : upgradeObstacle();
+                            obstacle.ifPresentOrElse(
+                                    reason -> callback.accept(Outcome.retry(reason).encode()),
+                                    () -> proposeNow(command, callback));
+                        });
+    }
+
+    /**
+     * Names a member that may lack sessions. In a group without history, a member that is down does
+     * not count: there is nothing to upgrade, and a majority must be able to begin without it.
+     */
+    private Optional<String> upgradeObstacle() {
+        if (deduplicator.isInUse()) {
+            return Optional.empty();
+        }
+        Membership members = engine.status().membership();
+        clocks.poll(members, nanoTime.getAsLong());
+        List<NodeId> connected = clocks.connected();
+        return members.members().stream()
+                .map(Member::id)
+                .filter(id -> !clocks.supportsSessions(id))
+                .filter(id -> deduplicator.hasPlainCommands() || connected.contains(id))
+                .findFirst()
+                .map(
+                        id ->
+                                "the group's first submit needs every member, and node "
+                                        + id
+                                        + " does not answer; start it with a version that supports submit, or remove it");
+    }
+
+    private void proposeNow(Bytes command, Consumer<Bytes> callback) {
+        engine.propose(command).thenAccept(result -> callback.accept(outcomeOf(result)));
+    }
+
+    private static Bytes outcomeOf(ProposalResult result) {
+        if (result instanceof ProposalResult.Decided decided) {
+            return decided.result();
+        }
+        ConsensusError error =
+                result instanceof ProposalResult.Refused refused
+                        ? refused.error()
+                        : ((ProposalResult.Unknown) result).error();
+        return Outcome.retry(error.message()).encode();
+    }
+}

@@ -1,0 +1,124 @@
+package io.quorate.runtime.session;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.session.SessionTable;
+import java.nio.ByteBuffer;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The stored form of sessions and idempotency keys, and the rows that have changed since the last
+ * commit. The first byte of a row's key is its kind.
+ */
+final class SessionRows implements SessionTable.Changes {
+
+    /** The format's version, and the group's time. This row exists once a session was opened. */
+    static final byte TIME = 't';
+
+    /** A session, by its ID. */
+    static final byte SESSION = 's';
+
+    /** An outcome, by session ID and sequence number. */
+    static final byte OUTCOME = 'o';
+
+    /** An idempotency key, by its name. */
+    static final byte KEY = 'k';
+
+    static final Bytes TIME_KEY = Bytes.wrap(new byte[] {TIME});
+
+    private static final Bytes KEY_PREFIX = Bytes.wrap(new byte[] {KEY});
+    private static final byte VERSION = 1;
+
+    /** False for a state in memory, whose rows are written only with a snapshot. */
+    private final boolean tracksChanges;
+
+    private Map<Bytes, Optional<Bytes>> changed = new LinkedHashMap<>();
+
+    SessionRows(boolean tracksChanges) {
+        this.tracksChanges = tracksChanges;
+    }
+
+    static Bytes sessionKey(long id) {
+        return Bytes.wrap(ByteBuffer.allocate(1 + Long.BYTES).put(SESSION).putLong(id).array());
+    }
+
+    static Bytes outcomeKey(long id, long sequence) {
+        ByteBuffer key = ByteBuffer.allocate(1 + 2 * Long.BYTES).put(OUTCOME);
+        return Bytes.wrap(key.putLong(id).putLong(sequence).array());
+    }
+
+    static Bytes keyKey(Bytes name) {
+        return KEY_PREFIX.concat(name);
+    }
+
+    /** The session ID (index 0) or the sequence number (index 1) in a row's key. */
+    static long number(Bytes key, int index) {
+        return key.asByteBuffer().getLong(1 + index * Long.BYTES);
+    }
+
+    static Bytes encodeTime(long millis) {
+        return Bytes.wrap(ByteBuffer.allocate(1 + Long.BYTES).put(VERSION).putLong(millis).array());
+    }
+
+    static long decodeTime(Bytes value) {
+        if (value.get(0) != VERSION) {
+            throw new ConsensusError.Mismatch("format of sessions", "" + VERSION, "" + value.get(0))
+                    .asException();
+        }
+        return value.asByteBuffer().getLong(1);
+    }
+
+    /** Returns the changed rows, and forgets them. */
+    Map<Bytes, Optional<Bytes>> takeChanges() {
+        Map<Bytes, Optional<Bytes>> taken = changed;
+        changed = new LinkedHashMap<>();
+        return taken;
+    }
+
+    void putTime(long millis) {
+        if (tracksChanges) {
+            changed.put(TIME_KEY, Optional.of(encodeTime(millis)));
+        }
+    }
+
+    @Override
+    public void putSession(SessionTable.Session session) {
+        if (tracksChanges) {
+            changed.put(sessionKey(session.id()), Optional.of(session.encode()));
+        }
+    }
+
+    @Override
+    public void deleteSession(long id) {
+        if (tracksChanges) {
+            changed.put(sessionKey(id), Optional.empty());
+        }
+    }
+
+    void putOutcome(long id, long sequence, Bytes outcome) {
+        if (tracksChanges) {
+            changed.put(outcomeKey(id, sequence), Optional.of(outcome));
+        }
+    }
+
+    @Override
+    public void deleteOutcome(long id, long sequence) {
+        if (tracksChanges) {
+            changed.put(outcomeKey(id, sequence), Optional.empty());
+        }
+    }
+
+    void putKey(UsedKey key) {
+        if (tracksChanges) {
+            changed.put(keyKey(key.name()), Optional.of(key.encode()));
+        }
+    }
+
+    void deleteKey(Bytes name) {
+        if (tracksChanges) {
+            changed.put(keyKey(name), Optional.empty());
+        }
+    }
+}

@@ -1,0 +1,46 @@
+package io.quorate.runtime.session;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** A submitted command that has no result yet. */
+record Submission(
+        SessionCommand.@Nullable Key key,
+        Bytes command,
+        long deadlineNanos,
+        RetryTimer retry,
+        CompletableFuture<Bytes> result) {
+
+    boolean isLate(long nowNanos) {
+        return nowNanos - deadlineNanos >= 0;
+    }
+
+    /** Completes the command with a final outcome. */
+    void complete(Outcome outcome) {
+        if (key == null || outcome.kind() == Outcome.Kind.APPLIED) {
+            result.complete(outcome.detail());
+        } else if (outcome.kind() == Outcome.Kind.KEY_REUSED) {
+            fail(
+                    new ConsensusError.Invalid(
+                            "the idempotency key '"
+                                    + key.name().toUtf8()
+                                    + "' was used for another command; take a new key for each request"));
+        } else {
+            fail(new ConsensusError.Overloaded("the number of idempotency keys", key.keysMax()));
+        }
+    }
+
+    void fail(ConsensusError error) {
+        result.completeExceptionally(error.asException());
+    }
+
+    void timeOut(Duration timeout, String reason) {
+        result.completeExceptionally(
+                new ConsensusException(
+                        new ConsensusError.Timeout(timeout), new IllegalStateException(reason)));
+    }
+}

@@ -1,0 +1,262 @@
+package io.quorate.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.CommandFailedException;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
+import io.quorate.api.ReplicaBuilder;
+import io.quorate.api.SubmitLimits;
+import io.quorate.api.TypedReplica;
+import io.quorate.runtime.generation.EngineChange;
+import io.quorate.runtime.generation.SwitchableEngine;
+import io.quorate.runtime.generation.SwitchableEngineFactory;
+import io.quorate.testkit.transport.TransportRig;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** {@link Replica#submit} with real engines, transports and files. */
+@Timeout(180)
+class SubmitTest {
+
+    @TempDir Path folder;
+    private ReplicaGroup group;
+
+    @AfterEach
+    void close() {
+        group.close();
+    }
+
+    private void create(UnaryOperator<ReplicaBuilder> options) throws IOException {
+        group = new ReplicaGroup(folder, "raft", "inmemory", options);
+    }
+
+    private static <T> T join(CompletionStage<T> stage) {
+        return stage.toCompletableFuture().join();
+    }
+
+    private static ConsensusException failureOf(CompletionStage<?> stage) {
+        Throwable failure = join(stage.handle((result, thrown) -> thrown));
+        assertThat(failure).as("the failure").isNotNull();
+        return (ConsensusException)
+                (failure instanceof CompletionException ? failure.getCause() : failure);
+    }
+
+    private List<CompletionStage<String>> submitMany(int id, String prefix) {
+        return IntStream.range(0, 200)
+                .mapToObj(i -> group.at(id).submit(prefix + id + "-" + i))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "raft,grpc",
+        "raft,thrift",
+        "paxos,grpc",
+        "paxos,thrift",
+        "paxos,inmemory",
+        "mock,inmemory",
+        "mock,grpc"
+    })
+    void everyReplicaAcceptsCommandsFromItsStart(String engine, String transport)
+            throws IOException {
+        group = new ReplicaGroup(folder, engine, transport, builder -> builder);
+        List<CompletionStage<String>> results = new ArrayList<>();
+        for (int id = 1; id <= 3; id++) {
+            group.start(id);
+            results.addAll(submitMany(id, ""));
+        }
+
+        assertThat(results.stream().map(SubmitTest::join).map(Integer::valueOf).sorted())
+                .containsExactlyElementsOf(IntStream.rangeClosed(1, 600).boxed().toList());
+    }
+
+    @Test
+    void commandsAndReadsSurviveANewLeaderAndANewEngine() throws Exception {
+        create(builder -> builder.engineFactory(new SwitchableEngineFactory()));
+        group.start(1, 2, 3);
+        int first = group.leader();
+        int follower = first % 3 + 1;
+        join(group.at(follower).submit("first"));
+
+        List<CompletionStage<String>> results = new ArrayList<>(submitMany(follower, "a"));
+        CompletionStage<?> change =
+                ((SwitchableEngine) group.replica(first).engine())
+                        .changeEngine(EngineChange.to("paxos"));
+        results.addAll(submitMany(follower, "b"));
+        join(change);
+        results.forEach(SubmitTest::join);
+        int second = group.leader();
+        int other = second % 3 + 1;
+        results.addAll(submitMany(other, "c"));
+        // Closing the engine alone is a crash for the others: there is no transfer of leadership.
+        group.replica(second).engine().close();
+
+        assertThat(group.commandsAt(other)).contains("first");
+        results.forEach(SubmitTest::join);
+        assertThat(group.commandsAt(other)).hasSize(601).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void aKeyKeepsItsResultAtEveryReplicaAndOverRestarts() throws IOException {
+        create(builder -> builder);
+        group.start(1, 2, 3);
+        assertThat(join(group.at(1).submit("k", "pay"))).isEqualTo("1");
+        assertThat(join(group.at(2).submit("k", "pay"))).isEqualTo("1");
+        assertThat(failureOf(group.at(3).submit("k", "other")).error())
+                .isInstanceOf(ConsensusError.Invalid.class);
+        for (int id = 1; id <= 3; id++) {
+            group.commandsAt(id);
+            join(group.replica(id).engine().snapshot());
+        }
+        IntStream.rangeClosed(1, 3).forEach(group::stop);
+
+        group.start(2, 3);
+
+        assertThat(join(group.at(3).submit("k", "pay"))).isEqualTo("1");
+        assertThat(group.commandsAt(2)).containsExactly("pay");
+    }
+
+    @Test
+    void badInputIsRefusedAndStopsNothing() throws Exception {
+        create(
+                builder ->
+                        builder.limits(
+                                SubmitLimits.DEFAULT
+                                        .withTimeout(Duration.ofSeconds(60))
+                                        .withKeys(Duration.ofHours(1), 1)));
+        group.start(1, 2, 3);
+        int follower = group.leader() % 3 + 1;
+        TypedReplica<String, String> replica = group.at(follower);
+
+        assertThat(failureOf(replica.submit("", "a")))
+                .hasMessageContaining("1 to 255 bytes, not 0");
+        assertThat(failureOf(replica.submit("k".repeat(256), "a"))).hasMessageContaining("not 256");
+        assertThat(failureOf(replica.submit("x".repeat(4 << 20))).error())
+                .isInstanceOf(ConsensusError.TooLarge.class);
+        assertThatThrownBy(() -> join(replica.submit("reject")))
+                .cause()
+                .isInstanceOf(CommandFailedException.class)
+                .hasMessage("rejected on purpose");
+        assertThat(join(replica.submit("é".repeat(127), "a"))).isEqualTo("1");
+        assertThat(failureOf(replica.submit("second key", "b")).error())
+                .isInstanceOf(ConsensusError.Overloaded.class);
+        assertThat(join(replica.submit("large")).length())
+                .as("a result larger than an envelope")
+                .isEqualTo(9 << 20);
+        assertThat(group.commandsAt(follower)).containsExactly("a", "large");
+    }
+
+    @Test
+    void withoutAMajorityRequestsTimeOutAndClosingEndsThem() throws IOException {
+        create(builder -> builder.limits(SubmitLimits.DEFAULT.withTimeout(Duration.ofMillis(200))));
+        group.start(1);
+        TypedReplica<String, String> replica = group.at(1);
+
+        assertThat(failureOf(replica.submit("a")).error())
+                .isInstanceOf(ConsensusError.Timeout.class);
+        assertThat(failureOf(replica.read(() -> 0)).error())
+                .isInstanceOf(ConsensusError.NotLeader.class);
+        CompletionStage<String> pending = replica.submit("b");
+        replica.close();
+        assertThat(pending.toCompletableFuture()).isCompletedExceptionally();
+        assertThat(failureOf(replica.submit("c")).error())
+                .isInstanceOf(ConsensusError.Closed.class);
+    }
+
+    @Test
+    void aNewGroupBeginsWithAMajority() throws IOException {
+        create(builder -> builder);
+        group.start(1, 2);
+
+        assertThat(join(group.at(1).submit("a"))).isEqualTo("1");
+    }
+
+    @Test
+    void theFirstSubmitOfAnOlderGroupWaitsForEveryMember() throws Exception {
+        create(builder -> builder.limits(SubmitLimits.DEFAULT.withTimeout(Duration.ofSeconds(1))));
+        group.start(1, 2);
+        int leader = group.leader();
+        join(group.replica(leader).propose(Bytes.utf8("old"))).orElseThrow();
+
+        assertThat(failureOf(group.at(leader).submit("a")))
+                .cause()
+                .hasMessageContaining("node 3 does not answer");
+
+        group.start(3);
+        TransportRig.await(
+                "the first submit",
+                () ->
+                        join(
+                                group.at(leader)
+                                        .submit("k", "b")
+                                        .handle((result, failure) -> failure == null)));
+        assertThat(group.journal(leader).commands).containsExactly("old", "b");
+    }
+
+    @Test
+    void aStateThatSurvivesWithoutItsSessionsIsRefused() throws IOException {
+        create(builder -> builder);
+        group.start(1, 2, 3);
+        join(group.at(1).submit("a"));
+        group.commandsAt(1);
+        group.stop(1);
+
+        assertThatThrownBy(() -> group.start(1, group.journal(1)))
+                .hasMessageContaining("DurableStateMachine");
+
+        group.start(1);
+        assertThat(group.commandsAt(1)).containsExactly("a");
+    }
+
+    @Test
+    void aDamagedLogIsRepairedFromPeersAtTheStart() throws IOException {
+        create(builder -> builder);
+        group.start(1, 2, 3);
+        join(group.at(1).submit("precious command"));
+        submitMany(1, "").forEach(SubmitTest::join);
+        List<String> commands = group.commandsAt(3);
+        group.stop(3);
+        assertThat(damage(group.folder(3), "precious command")).isPositive();
+
+        group.start(3);
+
+        assertThat(group.commandsAt(3)).isEqualTo(commands);
+    }
+
+    /** Changes the text wherever it is stored, and returns the number of changed files. */
+    private static int damage(Path directory, String text) throws IOException {
+        int changed = 0;
+        try (Stream<Path> files = Files.list(directory)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                String contents = Files.readString(file, StandardCharsets.ISO_8859_1);
+                if (contents.contains(text)) {
+                    Files.writeString(
+                            file,
+                            contents.replace(text, "?".repeat(text.length())),
+                            StandardCharsets.ISO_8859_1);
+                    changed++;
+                }
+            }
+        }
+        return changed;
+    }
+}
