@@ -5,6 +5,7 @@ import io.quorate.api.Member;
 import io.quorate.api.support.DirectoryLock;
 import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.NodeConfig;
+import io.quorate.server.config.ShellWord;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
@@ -23,13 +24,22 @@ public final class RecoveryAdvice {
 
     private final NodeConfig config;
     private final String serve;
+    private final Optional<Path> folder;
 
     /**
      * @param serve the command that starts this node
      */
     public RecoveryAdvice(NodeConfig config, String serve) {
+        this(config, serve, Optional.empty());
+    }
+
+    /**
+     * @param folder the folder that names the cluster in commands; empty to name its endpoints
+     */
+    public RecoveryAdvice(NodeConfig config, String serve, Optional<Path> folder) {
         this.config = config;
         this.serve = serve;
+        this.folder = folder;
     }
 
     /** The advice after {@code error}; empty if the message of the error is enough. */
@@ -47,7 +57,7 @@ public final class RecoveryAdvice {
             return accessAdvice(failed.detail());
         }
         return error instanceof ConsensusError.Amnesia && !isAlone()
-                ? Optional.of("run: " + removeCommand())
+                ? Optional.of("or, to keep its number, run: " + replaceCommand())
                 : Optional.empty();
     }
 
@@ -57,7 +67,7 @@ public final class RecoveryAdvice {
                 isInStore(directory, damage)
                         ? "start the node with 'quorate serve --rebuild' and its usual options, "
                                 + AS_OWNER
-                        : "remove the node with 'quorate cluster remove', and add one under a new number";
+                        : "replace the node with 'quorate cluster replace'";
         return "a member tries to repair this when it starts; otherwise "
                 + advice
                 + "; if it is the only node, restore a backup instead";
@@ -136,21 +146,22 @@ public final class RecoveryAdvice {
         if (isAlone()) {
             return restoreAdvice();
         }
-        return "this node cannot vote again under its number, and the others have all its data;"
-                + " remove it, and add one under a new number: "
-                + removeCommand();
+        return "this node may have forgotten votes, and the others have all its data; run: "
+                + replaceCommand();
     }
 
-    private String removeCommand() {
+    private String replaceCommand() {
+        String command = "quorate cluster replace " + config.self();
+        if (folder.isPresent()) {
+            return command + " --dir " + ShellWord.of(folder.get());
+        }
         String others =
                 config.members().stream()
                         .filter(member -> !member.id().equals(config.self()))
                         .map(Member::clientAddress)
                         .filter(address -> !address.isEmpty())
                         .collect(Collectors.joining(","));
-        return "quorate cluster remove "
-                + config.self()
-                + (others.isEmpty() ? "" : " --endpoints " + others);
+        return command + (others.isEmpty() ? "" : " --endpoints " + others);
     }
 
     private String restoreAdvice() {

@@ -57,7 +57,7 @@ class RecoveryAdviceTest {
                                 .orElseThrow())
                 .endsWith(SERVE + " --rebuild");
         assertThat(advice.of(damageIn(config, "consensus")).orElseThrow())
-                .endsWith("quorate cluster remove 2 --endpoints localhost:201,localhost:203");
+                .endsWith("quorate cluster replace 2 --endpoints localhost:201,localhost:203");
         assertThat(advice.of(new ConsensusError.StorageFailed("no space"))).isEmpty();
         assertThat(advice.addedTo(damageIn(config, "kv")).message())
                 .startsWith("corrupt: ")
