@@ -4,6 +4,8 @@
 # Commands of operators run in the pod of the leader, which the status names (node 1 is pod 0):
 #   kubectl exec quorate-0 -- quorate status
 #   kubectl exec quorate-N -- quorate cluster members
+# A pod with a new volume exits until its node is replaced; for pod 2:
+#   kubectl exec quorate-N -- quorate cluster replace 3
 apiVersion: v1
 kind: ConfigMap
 metadata:

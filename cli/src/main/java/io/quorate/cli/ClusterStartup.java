@@ -5,14 +5,17 @@ import io.quorate.cli.local.Deadline;
 import io.quorate.cli.local.ServerOutput;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.health.NodeHealth;
+import io.quorate.kv.v1.MemberStatus;
 import io.quorate.kv.v1.StatusReply;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Waits until the processes of a cluster serve clients and agree on the leader. Does not wait for
@@ -26,6 +29,9 @@ final class ClusterStartup {
     private final TreeMap<NodeId, String> failed;
     private final TreeMap<NodeId, String> waiting = new TreeMap<>();
     private final Set<NodeId> notAdded = new TreeSet<>();
+
+    /** The status with the highest decided position so far; null until a node has answered. */
+    private @Nullable StatusReply newest;
 
     /**
      * @param running the processes that {@code quorate up} manages
@@ -48,19 +54,19 @@ final class ClusterStartup {
      */
     NodeId await(Duration timeout) throws InterruptedException {
         Deadline deadline = Deadline.after(timeout);
-        Set<NodeId> voters = cluster.voters();
         TreeMap<NodeId, KvClient> clients = new TreeMap<>();
         try {
             cluster.endpoints().keySet().forEach(node -> clients.put(node, cluster.connect(node)));
             while (true) {
-                Optional<NodeId> leader = poll(clients, voters);
+                Optional<NodeId> leader = poll(clients);
                 if (leader.isPresent() && waiting.isEmpty()) {
                     return leader.get();
                 }
-                long alive = voters.stream().filter(node -> !failed.containsKey(node)).count();
-                if (2 * alive <= voters.size()) {
+                if (leader.isEmpty() && hasTooFewVoters()) {
                     throw new IllegalStateException(
-                            "too few voters are left for a leader" + lines(failed));
+                            "too few voters are left for a leader; if their data is lost for good,"
+                                    + " see 'quorate cluster recover --help'"
+                                    + lines(failed));
                 }
                 if (!deadline.pause(POLL_MILLIS)) {
                     return leader.orElseThrow(() -> noLeader(timeout));
@@ -71,12 +77,26 @@ final class ClusterStartup {
         }
     }
 
+    /** The roles in the config may be outdated, so a node's view of the members decides. */
+    private boolean hasTooFewVoters() {
+        if (newest == null) {
+            return failed.keySet().containsAll(cluster.endpoints().keySet());
+        }
+        List<MemberStatus> voters =
+                newest.getMembersList().stream().filter(MemberStatus::getVotes).toList();
+        long alive =
+                voters.stream()
+                        .filter(voter -> !failed.containsKey(NodeId.of(voter.getNode())))
+                        .count();
+        return !voters.isEmpty() && 2 * alive <= voters.size();
+    }
+
     /** The nodes that run but do not follow the leader yet, with the reason for each. */
     Map<NodeId, String> waiting() {
         return waiting;
     }
 
-    /** The learners in the config that run, but have not been added to the membership. */
+    /** The nodes in the config that run, but are not members. */
     Set<NodeId> notAdded() {
         return notAdded;
     }
@@ -97,7 +117,7 @@ final class ClusterStartup {
     }
 
     /** Requests the status of all nodes. Returns the leader, if there is one. */
-    private Optional<NodeId> poll(TreeMap<NodeId, KvClient> clients, Set<NodeId> voters) {
+    private Optional<NodeId> poll(TreeMap<NodeId, KvClient> clients) {
         TreeMap<NodeId, StatusReply> replies = new TreeMap<>();
         waiting.clear();
         notAdded.clear();
@@ -111,13 +131,26 @@ final class ClusterStartup {
                         .max((a, b) -> Long.compareUnsigned(a.getEpoch(), b.getEpoch()));
         for (StatusReply reply : replies.values()) {
             NodeId node = NodeId.of(reply.getNode());
-            if (!voters.contains(node) && leader.isPresent() && !isMember(node, leader.get())) {
+            if (newest == null || reply.getDecided() >= newest.getDecided()) {
+                newest = reply;
+            }
+            if (leader.isPresent() && !isMember(node, leader.get())) {
                 notAdded.add(node);
             } else if (leader.isEmpty() || reply.getLeader() != leader.get().getNode()) {
                 waiting.put(node, reply.getExplanation());
+            } else if (!isAcknowledged(reply)) {
+                waiting.put(node, "no other node has acknowledged its start yet");
             }
         }
         return leader.map(reply -> NodeId.of(reply.getNode()));
+    }
+
+    /**
+     * Whether a peer has accepted the node's storage. A node that has lost its data follows the
+     * leader for a moment, until a peer detects that.
+     */
+    private static boolean isAcknowledged(StatusReply reply) {
+        return reply.getLeading() || reply.getCountersOrDefault("introductions", 1) > 0;
     }
 
     private static boolean isMember(NodeId node, StatusReply leader) {

@@ -17,9 +17,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** A cluster of background processes on this machine: its folder, and the config in it. */
 record LocalCluster(ClusterFolder folder, Config config) {
@@ -53,13 +51,6 @@ record LocalCluster(ClusterFolder folder, Config config) {
 
     String endpoint(NodeId node) {
         return endpoints().getOrDefault(node, "");
-    }
-
-    Set<NodeId> voters() {
-        return config.members().stream()
-                .filter(Config.MemberConfig::votes)
-                .map(Config.MemberConfig::id)
-                .collect(Collectors.toUnmodifiableSet());
     }
 
     /** A client of one node, with the credentials that this node uses to call the others. */

@@ -9,6 +9,7 @@ import io.quorate.cli.local.NewCluster;
 import io.quorate.cli.local.NewPorts;
 import io.quorate.server.config.Config;
 import io.quorate.server.config.ConfigReader;
+import io.quorate.server.config.ShellWord;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,8 +91,8 @@ final class NewClusterOptions {
             paramLabel = "K",
             description =
                     "With --tls or --secure: certificates for K more nodes that may join later."
-                            + " No more can be issued afterwards, since the authority's key is not "
-                            + "stored.")
+                            + " The authority's key is not stored, so any further node needs another"
+                            + " authority.")
     private int spares;
 
     @Option(
@@ -184,7 +185,15 @@ final class NewClusterOptions {
                         (key, value) ->
                                 requireSame(
                                         folder, key, value, config.values().getOrDefault(key, "")));
-        requireSame(folder, "the number of nodes", nodes, config.members().size());
+        if (nodes != null && nodes != config.members().size()) {
+            throw new UsageException(
+                    "%1$s holds a cluster already, and the number of nodes is '%2$s' there, not '%3$s'; to change it while it runs: quorate cluster resize %3$s --dir %4$s"
+                            .formatted(
+                                    folder.path(),
+                                    config.members().size(),
+                                    nodes,
+                                    ShellWord.of(folder.path())));
+        }
         if (tls
                 || secure
                 || insecure

@@ -7,11 +7,15 @@ import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.JsonCommand;
 import io.quorate.cli.command.OptionValues;
 import io.quorate.cli.command.Table;
+import io.quorate.cli.command.TypedName;
+import io.quorate.cli.command.UsageException;
 import io.quorate.cli.local.ClusterFolder;
 import io.quorate.cli.local.Deadline;
+import io.quorate.cli.local.FolderMembers;
 import io.quorate.server.config.Config;
 import io.quorate.server.json.Json;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,7 +76,21 @@ final class UpCommand extends JsonCommand {
     public Integer call() throws IOException, InterruptedException {
         Duration timeout = OptionValues.seconds("--wait", seconds);
         LocalCluster cluster = readOrCreate(option.folder());
-        return cluster.folder().exclusively(() -> up(cluster, timeout));
+        return cluster.folder().exclusively(() -> up(withoutRemoved(cluster), timeout));
+    }
+
+    private LocalCluster withoutRemoved(LocalCluster cluster)
+            throws IOException, InterruptedException {
+        ClusterFolder folder = cluster.folder();
+        if (Files.exists(folder.recoveryBackup())) {
+            throw new UsageException(
+                    "a recovery was cut short: repeat it: quorate cluster recover"
+                            + option.again());
+        }
+        List<NodeId> removed = new FolderMembers(folder).dropRemoved();
+        removed.forEach(
+                node -> warn(node, "was removed: it is stopped, and dropped from the config"));
+        return removed.isEmpty() ? cluster : LocalCluster.read(folder);
     }
 
     private LocalCluster readOrCreate(ClusterFolder folder) throws IOException {
@@ -158,7 +176,11 @@ final class UpCommand extends JsonCommand {
         problems.putAll(startup.waiting());
         problems.forEach((node, why) -> warn(node, "does not serve: " + why));
         for (NodeId node : startup.notAdded()) {
-            warn(node, "runs, but is not a member: add it with 'quorate cluster add'");
+            warn(
+                    node,
+                    TypedName.in(
+                            "runs, but is not a member: add it with 'quorate cluster add %1$s', or drop it with 'quorate cluster remove %1$s'"
+                                    .formatted(node + option.again())));
         }
         unmanaged.removeAll(problems.keySet());
         for (NodeId node : unmanaged) {

@@ -50,7 +50,7 @@ public final class Backup {
         return backup;
     }
 
-    private static Backup readHeader(Path file) throws IOException {
+    static Backup readHeader(Path file) throws IOException {
         if (Files.isDirectory(file)) {
             throw new IOException(file + " is a folder, and not a backup");
         }

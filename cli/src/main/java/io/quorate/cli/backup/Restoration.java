@@ -18,6 +18,7 @@ import io.quorate.api.support.DurableFiles;
 import io.quorate.cli.local.Folders;
 import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.NodeConfig;
+import io.quorate.server.config.NodeFolder;
 import io.quorate.server.config.Part;
 import io.quorate.server.node.Node;
 import java.io.IOException;
@@ -216,7 +217,10 @@ public final class Restoration {
     private boolean isEmpty() throws IOException {
         return !Files.exists(target)
                 || MoreFiles.listFiles(target).stream()
-                        .allMatch(file -> IGNORED.contains(file.getFileName().toString()));
+                        .allMatch(
+                                file ->
+                                        IGNORED.contains(file.getFileName().toString())
+                                                || NodeFolder.isSetAside(file));
     }
 
     /** Writes the engine's first log records, and the state as a snapshot. */

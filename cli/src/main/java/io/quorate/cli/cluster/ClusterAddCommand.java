@@ -3,10 +3,14 @@ package io.quorate.cli.cluster;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.cli.command.TypedName;
+import io.quorate.cli.command.UsageException;
+import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.client.ClusterMembers;
 import io.quorate.kv.client.KvAdmin;
 import io.quorate.kv.client.KvClientException;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.OptionalLong;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -18,12 +22,13 @@ import picocli.CommandLine.Option;
         description = {
             "Adds a node as a learner: it receives every committed command, but does not vote.",
             "Its number must never have been used in this cluster.",
-            "Start the node itself with a config that lists it with role = \"learner\" "
-                    + "beside the current members. For a cluster of 'quorate up', this command "
-                    + "prints what to add to its config.",
-            "Once the cluster uses programs or deadlines, the node must run before it is added."
+            "In a cluster of 'quorate up', leave out the addresses: this command then chooses"
+                    + " ports, updates the config and the certificates, and starts the node.",
+            "Otherwise start the node first, with a config that lists it with role = \"learner\""
+                    + " beside the current members."
         },
         footer = {
+            "  quorate cluster add 4 --voter",
             "  quorate cluster add 4 --address localhost:7382 --client-address localhost:50054",
             "  quorate cluster add 4 --address localhost:7382 --client-address localhost:50054"
                     + " --voter"
@@ -33,8 +38,8 @@ final class ClusterAddCommand extends MemberChangeCommand {
     @Option(
             names = "--address",
             paramLabel = "HOST:PORT",
-            required = true,
-            description = "Its address for traffic between nodes.")
+            description =
+                    "Its address for traffic between nodes (default: a free port, in a cluster of 'quorate up').")
     private String address = "";
 
     @Option(
@@ -43,10 +48,7 @@ final class ClusterAddCommand extends MemberChangeCommand {
             description = "Its address for clients.")
     private String clientAddress = "";
 
-    @Option(
-            names = "--voter",
-            description =
-                    "Waits until it has caught up, then lets it vote. The node must be running.")
+    @Option(names = "--voter", description = "Waits until it has caught up, then lets it vote.")
     private boolean voter;
 
     @Mixin private CatchUpOptions catchUp = new CatchUpOptions();
@@ -54,16 +56,15 @@ final class ClusterAddCommand extends MemberChangeCommand {
     @Override
     void validate() {
         requireEndpoint(clientAddress);
+        if (!voter) {
+            given().ignore("without --voter", "--wait", "--no-wait");
+        }
     }
 
     @Override
-    Result change(KvAdmin admin, NodeId id, OptionalLong ifVersion) throws InterruptedException {
-        ClusterMembers members =
-                admin.add(new Member(id, address, clientAddress, Member.Role.LEARNER), ifVersion);
-        endpoints()
-                .target()
-                .configWithout(clientAddress)
-                .ifPresent(config -> printHowToStart(config, id));
+    Result change(KvAdmin admin, NodeId id, OptionalLong ifVersion)
+            throws IOException, InterruptedException {
+        ClusterMembers members = add(admin, id, ifVersion);
         if (!voter) {
             return new Result(
                     "is a learner; next: quorate cluster promote " + id + endpoints().again(),
@@ -75,6 +76,35 @@ final class ClusterAddCommand extends MemberChangeCommand {
         } catch (KvClientException e) {
             throw new IllegalStateException(
                     "node " + id + " is a learner, and not a voter yet: " + e.getMessage(), e);
+        }
+    }
+
+    private ClusterMembers add(KvAdmin admin, NodeId id, OptionalLong ifVersion)
+            throws IOException, InterruptedException {
+        Optional<ManagedNodes> managed = ManagedNodes.of(this, spec);
+        if (address.isEmpty()) {
+            return managed.orElseThrow(
+                            () ->
+                                    new UsageException(
+                                            "name the node's --address, or the --dir of a cluster"
+                                                    + " that 'quorate up' has started"))
+                    .add(admin, id, address, clientAddress, ifVersion);
+        }
+        try {
+            ClusterMembers members =
+                    admin.add(
+                            new Member(id, address, clientAddress, Member.Role.LEARNER), ifVersion);
+            endpoints()
+                    .target()
+                    .configWithout(clientAddress)
+                    .ifPresent(config -> printHowToStart(config, id));
+            return members;
+        } catch (KvClientException e) {
+            if (managed.isEmpty() || !e.code().equals(KvErrorCode.PROGRAM_MISSING)) {
+                throw e;
+            }
+            // A cluster that uses programs adds only a running node.
+            return managed.get().add(admin, id, address, clientAddress, ifVersion);
         }
     }
 

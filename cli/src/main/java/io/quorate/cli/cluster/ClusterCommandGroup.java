@@ -22,6 +22,8 @@ import picocli.CommandLine.Mixin;
             "  quorate cluster promote 4",
             "  quorate cluster move 2 --address db2.example:7379",
             "  quorate cluster remove 1",
+            "  quorate cluster replace 3",
+            "  quorate cluster resize 5",
             "  quorate cluster transfer-leader 2",
             "  quorate cluster switch-engine paxos",
             "  quorate cluster snapshot",
@@ -44,13 +46,17 @@ public final class ClusterCommandGroup extends JsonCommand implements Subcommand
                 .with("demote", ClusterDemoteCommand.class)
                 .with("move", ClusterMoveCommand.class)
                 .with("remove", ClusterRemoveCommand.class)
+                .with("replace", ClusterReplaceCommand.class)
+                .with("resize", ClusterResizeCommand.class)
                 .with("transfer-leader", ClusterTransferCommand.class)
                 .with("switch-engine", ClusterSwitchEngineCommand.class)
                 .with("snapshot", ClusterSnapshotCommand.class)
                 .with("digest", ClusterDigestCommand.class)
                 .with("explain", ClusterExplainCommand.class)
                 .with("backup", ClusterBackupCommand.class)
-                .with("restore", ClusterRestoreCommand.class);
+                .with("restore", ClusterRestoreCommand.class)
+                .with("salvage", ClusterSalvageCommand.class)
+                .with("recover", ClusterRecoverCommand.class);
     }
 
     @Override

@@ -11,7 +11,8 @@ import picocli.CommandLine.Mixin;
         name = "remove",
         description = {
             "Removes a member; it may be the leader.",
-            "Stop its process afterwards. Never use its number again."
+            "Stop its process afterwards; in a cluster of 'quorate up', the next 'quorate up' stops"
+                    + " it, and drops it from the config. Never use its number again."
         },
         footer = {
             "  quorate cluster remove 1",
@@ -24,10 +25,12 @@ final class ClusterRemoveCommand extends MemberChangeCommand {
     @Override
     Result change(KvAdmin admin, NodeId node, OptionalLong ifVersion) {
         boolean wasMember = admin.members().membership().contains(node);
+        String next =
+                ManagedNodes.of(this, spec).isPresent()
+                        ? "quorate up" + endpoints().again() + " stops it, and updates the config"
+                        : "stop its process";
         return new Result(
-                wasMember
-                        ? "was removed; next: stop its process"
-                        : "is not a member; nothing was changed",
+                wasMember ? "was removed; next: " + next : "is not a member; nothing was changed",
                 admin.remove(node, ifVersion, force.isSet()));
     }
 }

@@ -8,7 +8,9 @@ import io.quorate.cli.command.UsageException;
 import io.quorate.kv.client.ClusterMembers;
 import io.quorate.kv.client.KvAdmin;
 import io.quorate.kv.client.KvClientConfig;
+import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -38,10 +40,10 @@ abstract class MemberChangeCommand extends ClusterCommand {
     void validate() {}
 
     abstract Result change(KvAdmin admin, NodeId node, OptionalLong ifVersion)
-            throws InterruptedException;
+            throws IOException, InterruptedException;
 
     @Override
-    public final Integer call() throws InterruptedException {
+    public final Integer call() throws IOException, InterruptedException {
         NodeId id = OptionValues.node(node);
         validate();
         Result result;
@@ -55,9 +57,8 @@ abstract class MemberChangeCommand extends ClusterCommand {
             // The change does not fit the current membership.
             throw new UsageException(CommandRunner.message(e));
         }
-        if (result.members().membership().voters().size() == 2) {
-            err().println("warning: there are two voters: the loss of either stops both");
-        }
+        updateFolder(result.members(), id);
+        MembersText.warnOfTwoVoters(err(), result.members());
         if (!json()) {
             printHint("node " + id + " " + result.outcome());
         }
@@ -65,6 +66,18 @@ abstract class MemberChangeCommand extends ClusterCommand {
                 MembersText.json(result.members()),
                 () -> MembersText.print(out(), result.members()));
         return ExitCode.DONE;
+    }
+
+    /** The change is made already, so a folder that cannot follow it is only a warning. */
+    private void updateFolder(ClusterMembers members, NodeId changed) {
+        Optional<ManagedNodes> nodes = ManagedNodes.of(this, spec);
+        try {
+            if (nodes.isPresent()) {
+                nodes.get().members().follow(members.membership(), changed);
+            }
+        } catch (IOException e) {
+            err().println("warning: " + CommandRunner.message(e));
+        }
     }
 
     /** Rejects a client address that no client could call. It may be empty. */

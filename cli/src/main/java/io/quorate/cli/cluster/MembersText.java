@@ -32,6 +32,12 @@ final class MembersText {
         out.println("members at version " + members.membership().version());
     }
 
+    static void warnOfTwoVoters(PrintWriter err, ClusterMembers members) {
+        if (members.membership().voters().size() == 2) {
+            err.println("warning: there are two voters: the loss of either stops both");
+        }
+    }
+
     private static String role(Member member) {
         return member.isVoter() ? "voter" : "learner";
     }

@@ -27,6 +27,9 @@ import java.util.stream.Stream;
  * log/node-N.log   their output
  * run/node-N.pid   their process IDs
  * run/node-N.exit  why they exited
+ * run/node-N.joining, run/node-N.removed
+ *                  see {@link FolderMembers}
+ * recovery.backup  the state of a recovery that has not finished
  * run/warnings     the warnings about the config that the last start has printed
  * </pre>
  */
@@ -44,6 +47,7 @@ public final class ClusterFolder {
     private static final Pattern PID_FILE = Pattern.compile("node-([1-9][0-9]*)[.]pid");
 
     private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
     private static final long POLL_MILLIS = 20;
 
     private final Path folder;
@@ -91,8 +95,13 @@ public final class ClusterFolder {
         return logs().resolve("node-" + node + ".log");
     }
 
-    private Path logs() {
+    Path logs() {
         return folder.resolve("log");
+    }
+
+    /** The backup from which a recovery creates the new cluster. It exists only until that ends. */
+    public Path recoveryBackup() {
+        return folder.resolve("recovery.backup");
     }
 
     public boolean hasConfig() {
@@ -103,7 +112,7 @@ public final class ClusterFolder {
         return new PidFile(run().resolve("node-" + node + ".pid"), config(), log(node), node);
     }
 
-    private Path run() {
+    Path run() {
         return folder.resolve("run");
     }
 
@@ -196,6 +205,15 @@ public final class ClusterFolder {
         }
         forget(node);
         return ended;
+    }
+
+    /** Stops a node if it runs, and deletes its PID file. */
+    public void stop(NodeId node) throws IOException, InterruptedException {
+        Optional<ProcessHandle> process = process(node);
+        if (process.isPresent()) {
+            stop(node, process.get(), Deadline.after(STOP_TIMEOUT));
+        }
+        forget(node);
     }
 
     /** Kills the process of a node. Its PID file stays, so that the next start reports the kill. */

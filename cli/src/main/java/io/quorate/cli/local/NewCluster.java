@@ -56,7 +56,7 @@ public record NewCluster(
         boolean secure,
         boolean insecure) {
 
-    private static final Duration CERTIFICATE_VALIDITY = Duration.ofDays(3650);
+    static final Duration CERTIFICATE_VALIDITY = Duration.ofDays(3650);
 
     public NewCluster {
         hosts = List.copyOf(hosts);

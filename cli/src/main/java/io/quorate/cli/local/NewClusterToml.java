@@ -42,17 +42,10 @@ final class NewClusterToml {
         key("name", cluster.name());
         members.forEach(this::member);
         line("");
-        line("# To add a node, list it here and in its own config:");
-        line("#   [[cluster.members]]");
-        int next = members.size() + 1;
-        line("#   id = " + next);
-        line("#   address = \"HOST:PORT\"");
-        line("#   client_address = \"HOST:PORT\"");
-        line("#   role = \"learner\"");
+        line("# To add nodes on this machine:  quorate cluster resize N");
         line(
-                "# then: quorate cluster add "
-                        + next
-                        + " --address HOST:PORT --client-address HOST:PORT");
+                "# For another machine, list the node here with role = \"learner\", start it, and run:");
+        line("#   quorate cluster add N --address HOST:PORT --client-address HOST:PORT --voter");
         line("# This list of members is used only until the cluster has formed; from then on");
         line("# 'quorate cluster' changes them.");
         line("");

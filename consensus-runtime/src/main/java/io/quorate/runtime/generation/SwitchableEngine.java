@@ -174,6 +174,10 @@ public final class SwitchableEngine implements ConsensusEngine {
         return factory.stores().snapshots(generation);
     }
 
+    RunningGeneration running() {
+        return Optional.ofNullable(serving).orElseThrow(() -> whyIdle().asException());
+    }
+
     // ---- ConsensusEngine ----
 
     @Override

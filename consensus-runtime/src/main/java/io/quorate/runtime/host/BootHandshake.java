@@ -35,6 +35,9 @@ import org.slf4j.LoggerFactory;
  * If the storage does not remember the earlier boot, or has fewer records than that boot reported,
  * it is an older copy. A node that learns either about itself stops permanently.
  *
+ * <p>A storage that has {@linkplain Incarnations#replaceAt replaced} the lost one confirms the
+ * boots of earlier incarnations as if they were its own.
+ *
  * <p>Used on the loop lane, except for {@link #begin}.
  */
 final class BootHandshake {
@@ -248,7 +251,9 @@ final class BootHandshake {
                 known.incarnation().equals(self.incarnation())
                         && boots.isOwnBoot(known)
                         && known.lsn() <= self.lsn();
-        if (same) {
+        boolean replaced =
+                !known.incarnation().equals(self.incarnation()) && boots.hasReplaced(known);
+        if (same || replaced) {
             introduce(from, known.opening());
             return;
         }

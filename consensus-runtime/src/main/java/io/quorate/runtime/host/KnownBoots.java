@@ -23,6 +23,12 @@ final class KnownBoots {
     /** How many of its own most recent boot IDs a node remembers. */
     static final int OWN_MAX = 4_096;
 
+    /**
+     * A boot's number counts the boots in this many bits. The bits above them hold the position at
+     * which the incarnation has replaced an earlier one, so boot numbers order the incarnations.
+     */
+    private static final int COUNT_BITS = 20;
+
     private static final int VERSION = 1;
     private static final int FIXED_BYTES = 2 + Long.BYTES + 3 * Integer.BYTES;
     private static final int OPENING_BYTES = 2 * Long.BYTES;
@@ -32,7 +38,7 @@ final class KnownBoots {
      * One run of a node, from one opening of its storage to the next.
      *
      * @param incarnation the ID that the storage received when it was created
-     * @param number the number of this boot within the incarnation, starting at 1
+     * @param number the number of this boot, see {@link #COUNT_BITS}
      * @param opening the boot ID, see {@link io.quorate.api.Storage#opening}
      * @param lsn the last record that the node has reported as durable
      */
@@ -63,7 +69,7 @@ final class KnownBoots {
             return "incarnation "
                     + incarnation
                     + ", opened "
-                    + number
+                    + number % (1L << COUNT_BITS)
                     + " times, last as "
                     + opening
                     + ", with "
@@ -80,7 +86,21 @@ final class KnownBoots {
     private boolean established;
     private @Nullable NodeId detectedBy;
 
-    /** How often this node has booted on this storage, including the current boot. */
+    /** The record of a new incarnation that replaces all earlier ones at a position. */
+    static KnownBoots replacingAt(long position) {
+        KnownBoots boots = new KnownBoots();
+        boots.bootCount = Math.multiplyExact(position, 1L << COUNT_BITS);
+        // The leader has admitted this incarnation, so it need not wait for half of the members.
+        boots.established = true;
+        return boots;
+    }
+
+    /** Whether this incarnation has replaced the one of {@code boot}, which is not its own. */
+    boolean hasReplaced(Boot boot) {
+        return boot.number() >> COUNT_BITS < bootCount >> COUNT_BITS;
+    }
+
+    /** The number of the current boot. */
     long bootCount() {
         return bootCount;
     }

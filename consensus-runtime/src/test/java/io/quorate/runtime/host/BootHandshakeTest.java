@@ -167,6 +167,21 @@ class BootHandshakeTest {
     }
 
     @Test
+    void aReplacementConfirmsTheBootsOfEarlierIncarnationsOnly() {
+        try (Rig rig = new Rig()) {
+            rig.note = KnownBoots.replacingAt(7).encode();
+            rig.engine.start();
+            long first = KnownBoots.replacingAt(7).bootCount() + 1;
+            recalls(rig, theirs(KnownBoots.replacingAt(6).bootCount() + 9, FIRST, 50));
+            assertThat(handshake(rig))
+                    .containsExactly(new Introduction(mine(first, Rig.OPENING, 0), FIRST));
+
+            recalls(rig, theirs(first, SECOND, 0));
+            assertAmnesia(rig, "opened 1 times, last as " + SECOND);
+        }
+    }
+
+    @Test
     void aNodeThatIsKnownByALifeItDoesNotRememberStopsForGood() {
         try (Rig rig = new Rig()) {
             rig.note = noteOf(FIRST);

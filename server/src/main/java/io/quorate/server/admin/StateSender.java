@@ -2,6 +2,7 @@ package io.quorate.server.admin;
 
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
+import io.quorate.api.NodeId;
 import io.quorate.api.StateSnapshot;
 import io.quorate.kv.protocol.KvSink;
 import io.quorate.kv.protocol.KvStream;
@@ -47,17 +48,30 @@ public final class StateSender implements NodeService {
     }
 
     private final ReplicatedDatabase database;
+    private final Optional<JoinPoints> joinPoints;
     private final Limit rebuilds = new Limit("states being sent", 1);
     private final ExecutorService threads =
             Executors.newCachedThreadPool(DaemonThreads.named("state-sender"));
 
-    StateSender(ReplicatedDatabase database) {
+    StateSender(ReplicatedDatabase database, Optional<JoinPoints> joinPoints) {
+        this.joinPoints = joinPoints;
         this.database = database;
     }
 
     /** Sends the state that another node requests. */
     public KvStream sendState(StateRequest request, KvSink<StateReply> sink, Failures failures) {
-        return sendState(sink, failures);
+        if (request.getLearner() == 0) {
+            return sendState(sink, failures);
+        }
+        JoinPoints points =
+                joinPoints.orElseThrow(
+                        new ConsensusError.Invalid("a standalone node has no learners")
+                                ::asException);
+        return begin(
+                rebuilds,
+                sink,
+                failures,
+                stream -> points.send(NodeId.of(request.getLearner()), stream));
     }
 
     /** Sends the present state to a node that is being rebuilt. */

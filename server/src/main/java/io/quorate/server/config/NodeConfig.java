@@ -4,6 +4,9 @@ import io.quorate.api.ClusterId;
 import io.quorate.api.EngineLimits;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
+import io.quorate.api.Providers;
+import io.quorate.api.Settings;
+import io.quorate.api.StorageContext;
 import io.quorate.kv.KvLimits;
 import io.quorate.server.access.AdminAccess;
 import java.nio.file.Path;
@@ -100,6 +103,20 @@ public record NodeConfig(
     /** The settings given to a part. */
     public Map<String, String> settingsOf(Part part) {
         return settings.getOrDefault(part, Map.of());
+    }
+
+    /**
+     * The context for opening this node's storage.
+     *
+     * @param firstEngine the engine for which the storage is created if it is new
+     */
+    public StorageContext storageContext(String firstEngine) {
+        return new StorageContext(
+                cluster,
+                self,
+                firstEngine,
+                dataDirectory.resolve(CONSENSUS_FOLDER),
+                Settings.of(Providers.storages().named(storage), settingsOf(Part.STORAGE)));
     }
 
     /** Whether this node keeps the cluster's state in a format that older builds read. */

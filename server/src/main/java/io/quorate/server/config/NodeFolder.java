@@ -1,10 +1,15 @@
 package io.quorate.server.config;
 
+import com.google.common.io.MoreFiles;
 import io.quorate.api.NodeId;
+import io.quorate.api.support.DirectoryLock;
+import io.quorate.api.support.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,12 +29,81 @@ public final class NodeFolder {
     /** A folder at the root of some file systems. */
     private static final String LOST_AND_FOUND = "lost+found";
 
+    private static final String SET_ASIDE = "set-aside-";
+
     private static final Pattern NAME = Pattern.compile("node-([1-9]\\d{0,4})");
 
     private final Path folder;
 
     public NodeFolder(Path folder) {
         this.folder = folder;
+    }
+
+    /** Whether the folder holds a log. */
+    public boolean hasLog() {
+        Path log = folder.resolve(NodeConfig.CONSENSUS_FOLDER);
+        return Files.isDirectory(log) && !new NodeFolder(log).isEmpty();
+    }
+
+    /** Whether an entry of a node's folder holds files that {@link #setAside} has moved. */
+    public static boolean isSetAside(Path entry) {
+        return String.valueOf(entry.getFileName()).startsWith(SET_ASIDE);
+    }
+
+    /**
+     * Moves the files of a stopped node into a new subfolder, since the folder itself may be a
+     * mount point. The log moves last, so an interruption never leaves a store without its log.
+     *
+     * @return the subfolder; empty if there was nothing to move
+     * @throws IOException also if the node runs, or keeps its log or store on another disk
+     */
+    public Optional<Path> setAside() throws IOException {
+        List<Path> entries = entriesToSetAside();
+        if (entries.isEmpty()) {
+            return Optional.empty();
+        }
+        int number = 1;
+        while (Files.exists(folder.resolve(SET_ASIDE + number))) {
+            number++;
+        }
+        Path aside = folder.resolve(SET_ASIDE + number);
+        DurableFiles.createDirectories(aside);
+        for (Path entry : entries) {
+            DurableFiles.move(entry, aside.resolve(entry.getFileName()));
+        }
+        // The reserve only occupies space, and the next start creates it again.
+        DurableFiles.delete(aside.resolve("reserve"));
+        return Optional.of(aside);
+    }
+
+    private List<Path> entriesToSetAside() throws IOException {
+        List<Path> entries = new ArrayList<>();
+        for (Path entry :
+                Files.isDirectory(folder) ? MoreFiles.listFiles(folder) : List.<Path>of()) {
+            boolean isFolder = Files.isDirectory(entry);
+            if (entry.endsWith(LOST_AND_FOUND)
+                    || isSetAside(entry)
+                    || (isFolder && new NodeFolder(entry).isEmpty())) {
+                continue;
+            }
+            if (isFolder) {
+                requireMovable(entry);
+            }
+            entries.add(entry);
+        }
+        entries.sort(Comparator.comparing(entry -> entry.endsWith(NodeConfig.CONSENSUS_FOLDER)));
+        return entries;
+    }
+
+    private void requireMovable(Path entry) throws IOException {
+        if (DirectoryLock.isTaken(entry.toRealPath())) {
+            throw new IOException(entry + " is in use: stop the node first");
+        }
+        if (Files.isSymbolicLink(entry)
+                || !Files.getFileStore(entry).equals(Files.getFileStore(folder))) {
+            throw new IOException(
+                    entry + " is a link or a mount point: move its files away, and try again");
+        }
     }
 
     /** Whether the folder holds no files of a node. */

@@ -10,7 +10,8 @@ import io.quorate.kv.v1.StateReply;
 import io.quorate.kv.v1.StateRequest;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.nio.ByteBuffer;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.util.Optional;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -18,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Receives the state of another replica, chunk by chunk. */
-final class StateReceiver implements KvSink<StateReply> {
+public final class StateReceiver implements KvSink<StateReply>, AutoCloseable {
 
     private static final int CHUNKS_MAX = 8;
     private static final int TIMEOUT_SECONDS = 60;
@@ -33,6 +34,8 @@ final class StateReceiver implements KvSink<StateReply> {
 
     private final LinkedBlockingQueue<Arrival> arrivals = new LinkedBlockingQueue<>();
 
+    private KvStream stream = KvStream.NOTHING;
+
     /**
      * Writes a state to a file.
      *
@@ -40,26 +43,45 @@ final class StateReceiver implements KvSink<StateReply> {
      * @throws KvFailure if the sender reports an error, or sends nothing within the timeout
      */
     Optional<Long> receive(KvConnection connection, FileChannel out) throws IOException {
-        KvStream stream =
-                connection.open(
-                        KvMethod.STATE, StateRequest.getDefaultInstance(), CHUNKS_MAX, this);
         try {
-            Optional<Long> position = Optional.empty();
-            for (StateReply chunk = next(); chunk != null; chunk = next()) {
-                position = Optional.of(chunk.getPosition());
-                ByteBuffer bytes = chunk.getPiece().asReadOnlyByteBuffer();
-                while (bytes.hasRemaining()) {
-                    out.write(bytes);
-                }
-                stream.wake();
-            }
-            return position;
+            request(connection, StateRequest.getDefaultInstance());
+            return copyTo(Channels.newOutputStream(out));
         } finally {
-            stream.cancel();
+            close();
         }
     }
 
-    private @Nullable StateReply next() throws IOException {
+    /** Opens the stream. Call it once. */
+    public void request(KvConnection connection, StateRequest request) {
+        stream = connection.open(KvMethod.STATE, request, CHUNKS_MAX, this);
+    }
+
+    /**
+     * Writes the remaining chunks, and returns their position; empty if there was none.
+     *
+     * @throws KvFailure as {@link #next} does
+     */
+    public Optional<Long> copyTo(OutputStream out) throws IOException {
+        Optional<Long> position = Optional.empty();
+        for (StateReply chunk = next(); chunk != null; chunk = next()) {
+            position = Optional.of(chunk.getPosition());
+            chunk.getPiece().writeTo(out);
+        }
+        return position;
+    }
+
+    /** Cancels the stream, unless it has ended. */
+    @Override
+    public void close() {
+        stream.cancel();
+    }
+
+    /**
+     * Waits for the next reply; null at the end of the stream.
+     *
+     * @throws KvFailure if the sender reports an error, or sends nothing within the timeout
+     */
+    public @Nullable StateReply next() throws IOException {
         Arrival arrival;
         try {
             arrival = arrivals.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
@@ -73,6 +95,7 @@ final class StateReceiver implements KvSink<StateReply> {
         if (arrival.failure() != null) {
             throw arrival.failure();
         }
+        stream.wake();
         return arrival.chunk();
     }
 

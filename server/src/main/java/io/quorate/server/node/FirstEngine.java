@@ -1,16 +1,8 @@
 package io.quorate.server.node;
 
-import io.quorate.api.Member;
-import io.quorate.kv.protocol.KvConnection;
-import io.quorate.kv.protocol.KvFailure;
-import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.v1.StatusReply;
-import io.quorate.kv.v1.StatusRequest;
 import io.quorate.server.config.NodeConfig;
-import io.quorate.server.peer.PeerConnections;
-import java.util.Optional;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
+import io.quorate.server.config.NodeFolder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,7 +14,6 @@ import org.slf4j.LoggerFactory;
 final class FirstEngine {
 
     private static final Logger LOG = LoggerFactory.getLogger(FirstEngine.class);
-    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private FirstEngine() {}
 
@@ -30,12 +21,12 @@ final class FirstEngine {
         boolean isLearner =
                 config.members().stream()
                         .anyMatch(member -> member.id().equals(config.self()) && !member.isVoter());
-        if (!isLearner || hasLog(config)) {
+        if (!isLearner || new NodeFolder(config.dataDirectory()).hasLog()) {
             return config.engine();
         }
-        return config.members().stream()
-                .filter(member -> member.isVoter() && !member.clientAddress().isEmpty())
-                .flatMap(member -> requestFrom(config, member).stream())
+        return MemberStatuses.of(config).stream()
+                .map(FirstEngine::of)
+                .filter(name -> !name.isEmpty())
                 .findFirst()
                 .orElseGet(() -> configured(config));
     }
@@ -48,41 +39,8 @@ final class FirstEngine {
         return config.engine();
     }
 
-    private static boolean hasLog(NodeConfig config) {
-        String[] files =
-                config.dataDirectory()
-                        .resolve(NodeConfig.CONSENSUS_FOLDER)
-                        .toFile()
-                        .list((folder, name) -> !name.equals("lost+found"));
-        return files != null && files.length > 0;
-    }
-
-    private static Optional<String> requestFrom(NodeConfig config, Member member) {
-        KvConnection connection = PeerConnections.open(config, member.clientAddress());
-        try {
-            StatusReply status =
-                    connection
-                            .call(
-                                    KvMethod.STATUS,
-                                    StatusRequest.getDefaultInstance(),
-                                    TIMEOUT_NANOS)
-                            .join();
-            return Optional.of(
-                            status.getGeneration() == 0
-                                    ? status.getEngine()
-                                    : status.getFirstEngine())
-                    .filter(
-                            name ->
-                                    !name.isEmpty()
-                                            && status.getCluster().equals(config.cluster().name()));
-        } catch (CompletionException e) {
-            LOG.info(
-                    "node {} did not report the cluster's engine: {}",
-                    member.id(),
-                    KvFailure.of(e).getMessage());
-            return Optional.empty();
-        } finally {
-            connection.close();
-        }
+    /** The first engine of the cluster, as a member reports it. */
+    static String of(StatusReply status) {
+        return status.getGeneration() == 0 ? status.getEngine() : status.getFirstEngine();
     }
 }

@@ -1,0 +1,130 @@
+package io.quorate.cli.backup;
+
+import io.quorate.admin.v1.BackupHeader;
+import io.quorate.api.ClusterId;
+import io.quorate.api.NodeId;
+import io.quorate.api.support.DurableFiles;
+import io.quorate.cli.local.ClusterFolder;
+import io.quorate.cli.local.FolderMembers;
+import io.quorate.server.config.Config;
+import io.quorate.server.config.NodeConfig;
+import io.quorate.server.config.NodeConfigs;
+import io.quorate.server.config.NodeFolder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Turns the cluster in a folder into a new one, with the state that its nodes still have.
+ *
+ * <p>The new name in the config commits the recovery. Before that, the old cluster is unchanged.
+ * After it, every step is repeated from {@link ClusterFolder#recoveryBackup} until that is renamed.
+ */
+public final class FolderRecovery {
+
+    private final ClusterFolder folder;
+    private final FolderMembers members;
+    private final Consumer<String> notices;
+
+    /**
+     * The end of a recovery.
+     *
+     * @param file the backup that the new cluster begins with
+     * @param cluster the new name
+     */
+    public record Result(Path file, BackupHeader header, ClusterId cluster) {}
+
+    public FolderRecovery(ClusterFolder folder, Consumer<String> notices) {
+        this.folder = folder;
+        this.members = new FolderMembers(folder);
+        this.notices = notices;
+    }
+
+    /** The name in the config. */
+    public ClusterId name() {
+        return nodes().get(0).cluster();
+    }
+
+    /** Whether an interrupted recovery has already renamed the cluster. */
+    public boolean isCommitted() throws IOException {
+        Path file = folder.recoveryBackup();
+        return Files.exists(file)
+                && !Backup.readHeader(file).header().getCluster().equals(name().name());
+    }
+
+    /**
+     * Stops all nodes, and recovers the cluster. The caller holds the folder's lock.
+     *
+     * @param newName the name to take, unless the recovery {@link #isCommitted}
+     */
+    public Result run(ClusterId newName) throws IOException, InterruptedException {
+        for (NodeId node : folder.started()) {
+            folder.stop(node);
+        }
+        Path file = folder.recoveryBackup();
+        if (!isCommitted()) {
+            commit(file, newName);
+        }
+        Backup backup = Backup.open(file, done -> {});
+        BackupHeader header = backup.header();
+        members.dropRemoved();
+        members.issueCertificates().ifPresent(notices);
+        List<NodeConfig> nodes = nodes();
+        List<Restoration> restorations =
+                nodes.stream().map(node -> new Restoration(node, backup)).toList();
+        for (NodeConfig node : nodes) {
+            renameInUsers(node, header.getCluster());
+            new NodeFolder(node.dataDirectory()).setAside();
+        }
+        Restoration.runAll(restorations, done -> {});
+        Path kept = unusedName(header.getCluster() + "-" + header.getPosition());
+        DurableFiles.move(file, kept);
+        return new Result(kept, header, name());
+    }
+
+    private void commit(Path file, ClusterId newName) throws IOException {
+        // The nodes may have run since an earlier attempt.
+        DurableFiles.delete(file);
+        Salvage salvage = Salvage.into(file, nodes(), notices);
+        try {
+            members.rename(newName, salvage.header().getEngine());
+        } catch (IOException e) {
+            if (!isCommitted()) {
+                DurableFiles.delete(file);
+            }
+            throw e;
+        }
+        notices.accept(salvage.summary());
+    }
+
+    private List<NodeConfig> nodes() {
+        Config config = members.config();
+        return config.members().stream().map(node -> NodeConfigs.of(config, node.id())).toList();
+    }
+
+    /** The users file knows nodes by the cluster's name in their certificates. */
+    private static void renameInUsers(NodeConfig node, String oldName) throws IOException {
+        Optional<Path> users = node.clients().users();
+        if (users.isPresent()) {
+            String text = Files.readString(users.get());
+            String renamed =
+                    text.replace(
+                            "quorate://" + oldName + "/node/",
+                            "quorate://" + node.cluster() + "/node/");
+            if (!renamed.equals(text)) {
+                DurableFiles.write(users.get().toRealPath(), renamed);
+            }
+        }
+    }
+
+    private Path unusedName(String name) {
+        Path file = folder.path().resolve(name + ".backup");
+        for (int number = 2; Files.exists(file); number++) {
+            file = folder.path().resolve(name + "." + number + ".backup");
+        }
+        return file;
+    }
+}

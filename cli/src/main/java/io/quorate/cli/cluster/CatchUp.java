@@ -1,0 +1,124 @@
+package io.quorate.cli.cluster;
+
+import io.quorate.api.Member;
+import io.quorate.api.NodeId;
+import io.quorate.cli.command.ProgressLine;
+import io.quorate.cli.command.UsageException;
+import io.quorate.cli.local.Deadline;
+import io.quorate.kv.client.ClusterMembers;
+import io.quorate.kv.client.KvAdmin;
+import java.time.Duration;
+import java.util.Optional;
+
+/** The wait for a learner to catch up. */
+final class CatchUp {
+
+    /** The engine itself waits for a smaller lag, during the membership change. */
+    private static final long LAG_MAX = 1_000;
+
+    private static final long PAUSE_MILLIS = 250;
+    private static final long SILENT_MILLIS = 2_000;
+
+    private final ClusterCommand command;
+    private final Duration timeout;
+
+    CatchUp(ClusterCommand command, Duration timeout) {
+        this.command = command;
+        this.timeout = timeout;
+    }
+
+    /**
+     * Waits until the member has almost caught up, and shows its progress.
+     *
+     * @param consequence what the operator has to know after a timeout
+     * @param requireRunning throws if the wait has become pointless
+     * @throws UsageException if there is no such member
+     * @throws IllegalStateException if it took too long
+     */
+    void await(KvAdmin admin, NodeId node, String consequence, Runnable requireRunning)
+            throws InterruptedException {
+        Deadline deadline = Deadline.after(timeout);
+        ClusterMembers members = admin.members();
+        if (hasCaughtUp(members, node)) {
+            return;
+        }
+        ProgressLine progress = new ProgressLine(command.err(), "positions");
+        do {
+            requireRunning.run();
+            progress.update(
+                    matched(members, node), members.decided(), contactProblem(members, node));
+            if (!deadline.pause(PAUSE_MILLIS)) {
+                throw new IllegalStateException(
+                        "node %s has not caught up in %s s%s; %s"
+                                .formatted(
+                                        node,
+                                        timeout.toSeconds(),
+                                        contactProblem(members, node),
+                                        consequence));
+            }
+            // The wait has its own limit, so each poll gets the full timeout.
+            command.endpoints().restartTimeout();
+            members = admin.members();
+        } while (!hasCaughtUp(members, node));
+        progress.end(matched(members, node), members.decided());
+    }
+
+    private static boolean hasCaughtUp(ClusterMembers members, NodeId node) {
+        Member member =
+                members.membership()
+                        .member(node)
+                        .orElseThrow(() -> new UsageException("node " + node + " is not a member"));
+        Optional<Long> lag = members.lag(node);
+        return member.isVoter()
+                || (isInContact(members, node) && lag.isPresent() && lag.get() <= LAG_MAX);
+    }
+
+    /** Whether a node is the leader, or has answered it a moment ago. */
+    static boolean isInContact(ClusterMembers members, NodeId node) {
+        return node.equals(members.node())
+                || sinceContactMillis(members, node)
+                        .filter(age -> age <= SILENT_MILLIS)
+                        .isPresent();
+    }
+
+    /**
+     * Whether a node still answers the leader. Only a contact from now on counts, since the node
+     * may have been stopped a moment ago.
+     */
+    static boolean answers(KvAdmin admin, NodeId node) throws InterruptedException {
+        Deadline deadline = Deadline.after(Duration.ofMillis(SILENT_MILLIS));
+        long begun = System.nanoTime();
+        do {
+            long waitedMillis = Duration.ofNanos(System.nanoTime() - begun).toMillis();
+            ClusterMembers members = admin.members();
+            // A leader counts in ticks, so it may report a contact as younger than it is.
+            if (node.equals(members.node())
+                    || sinceContactMillis(members, node)
+                            .filter(age -> age + 2 * PAUSE_MILLIS < waitedMillis)
+                            .isPresent()) {
+                return true;
+            }
+        } while (deadline.pause(PAUSE_MILLIS));
+        return false;
+    }
+
+    private static Optional<Long> sinceContactMillis(ClusterMembers members, NodeId node) {
+        return Optional.ofNullable(members.progress().get(node))
+                .map(ClusterMembers.Progress::sinceContactMillis)
+                .filter(millis -> millis >= 0);
+    }
+
+    private static long matched(ClusterMembers members, NodeId node) {
+        return members.lag(node).map(lag -> members.decided() - lag).orElse(0L);
+    }
+
+    private static String contactProblem(ClusterMembers members, NodeId node) {
+        return sinceContactMillis(members, node)
+                .map(
+                        age ->
+                                age > SILENT_MILLIS
+                                        ? "; the last contact was " + age / 1_000 + " s ago"
+                                        : "")
+                .orElse("; the leader has had no contact with it yet: is it running?");
+    }
+}

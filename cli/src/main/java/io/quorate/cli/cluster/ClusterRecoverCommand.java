@@ -1,0 +1,139 @@
+package io.quorate.cli.cluster;
+
+import io.quorate.api.ClusterId;
+import io.quorate.api.ReadMode;
+import io.quorate.cli.backup.FolderRecovery;
+import io.quorate.cli.command.ConfigFiles;
+import io.quorate.cli.command.ExitCode;
+import io.quorate.cli.command.Failure;
+import io.quorate.cli.command.UsageException;
+import io.quorate.cli.local.ClusterFolder;
+import io.quorate.cli.local.FolderMembers;
+import io.quorate.kv.client.KvClient;
+import java.io.IOException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code quorate cluster recover}. */
+@Command(
+        name = "recover",
+        description = {
+            "Continues a cluster of 'quorate up' that has lost a quorum of its nodes for good.",
+            "Stops the nodes, saves what they still have as 'quorate cluster salvage' does, and"
+                    + " restores that on all of them under a new cluster name. Addresses and"
+                    + " tokens stay, and the old files are set aside. Writes may be lost, so this"
+                    + " command asks first. If it is interrupted, repeat it."
+        },
+        footer = {
+            "  quorate cluster recover",
+            "  quorate cluster recover --dir my-cluster --name second --yes --json"
+        })
+final class ClusterRecoverCommand extends ClusterCommand {
+
+    private static final Pattern RECOVERED = Pattern.compile("(.{1,50}?)(?:-r(\\d{1,6}))?");
+
+    @Option(
+            names = "--name",
+            paramLabel = "NAME",
+            description = "The new name (default: the old one with -r1, then -r2, and so on).")
+    private @Nullable String name;
+
+    @Mixin private LossConsent consent = new LossConsent();
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        ClusterFolder folder = folder();
+        ConfigFiles.refuse(new FolderMembers(folder).config().mistakes());
+        FolderRecovery recovery = new FolderRecovery(folder, err()::println);
+        ClusterId newName = recovery.isCommitted() ? committedName(recovery) : ask(recovery);
+        return folder.exclusively(
+                () -> {
+                    print(recovery.run(newName));
+                    return ExitCode.DONE;
+                });
+    }
+
+    private void print(FolderRecovery.Result result) {
+        report(
+                ClusterBackupCommand.json(result.file(), result.header())
+                        .put("newCluster", result.cluster()),
+                () -> {
+                    out().printf(
+                                    "cluster %s begins with the state of cluster %s as of position %s, which is also in %s%n",
+                                    result.cluster(),
+                                    result.header().getCluster(),
+                                    result.header().getPosition(),
+                                    result.file());
+                    printHint("next: quorate up" + endpoints().again());
+                });
+    }
+
+    private ClusterFolder folder() {
+        return endpoints()
+                .target()
+                .ownFolder()
+                .filter(folder -> new FolderMembers(folder).isManaged())
+                .orElseThrow(
+                        () ->
+                                new UsageException(
+                                        "name the --dir of a cluster that 'quorate up' has started;"
+                                                + " for any other, see 'quorate cluster salvage --help'"));
+    }
+
+    private ClusterId committedName(FolderRecovery recovery) {
+        if (name != null && !name.equals(recovery.name().name())) {
+            throw new UsageException(
+                    "an interrupted recovery has chosen the name "
+                            + recovery.name()
+                            + ": leave out --name to finish it");
+        }
+        return recovery.name();
+    }
+
+    private ClusterId ask(FolderRecovery recovery) {
+        ClusterId old = recovery.name();
+        ClusterId next =
+                UsageException.ifInvalid(() -> new ClusterId(name == null ? after(old) : name));
+        if (next.equals(old)) {
+            throw new UsageException("the new name must differ, to keep the old nodes out");
+        }
+        requireNoLeader(old);
+        consent.require(
+                "This stops cluster %s, and makes a new cluster %s of what its nodes still have."
+                        .formatted(old, next),
+                err());
+        return next;
+    }
+
+    private static String after(ClusterId old) {
+        Matcher parts = RECOVERED.matcher(old.name());
+        if (!parts.matches()) {
+            return old.name().substring(0, 50) + "-r1";
+        }
+        return parts.group(1)
+                + "-r"
+                + (parts.group(2) == null ? 1 : Integer.parseInt(parts.group(2)) + 1);
+    }
+
+    private void requireNoLeader(ClusterId cluster) {
+        try (KvClient client = endpoints().connect()) {
+            endpoints().requireSameCluster(client);
+            client.readVersion(ReadMode.LINEARIZABLE).join();
+        } catch (RuntimeException e) {
+            if (Failure.of(e).exit() != ExitCode.UNANSWERED) {
+                throw e;
+            }
+            return;
+        }
+        throw new IllegalStateException(
+                "cluster "
+                        + cluster
+                        + " has a quorum, and needs no recovery; nothing was changed."
+                        + " For a lost node, run: quorate cluster replace N"
+                        + endpoints().again());
+    }
+}

@@ -1,0 +1,45 @@
+package io.quorate.cli.cluster;
+
+import io.quorate.cli.command.UsageException;
+import java.io.Console;
+import java.io.PrintWriter;
+import picocli.CommandLine.Option;
+
+/** The option {@code --yes}, and the question before a cluster continues without its quorum. */
+final class LossConsent {
+
+    private static final String RISKS =
+            """
+            Without a quorum, nobody can tell which of the last writes were committed:
+            - Acknowledged writes that reached only the lost nodes are lost, and their
+              versions will be used again. Locks may be granted twice.
+            - Writes that were never acknowledged may take effect.
+            - Nodes that return cannot join the new cluster. A quorum of them would
+              continue the old one, so never start them with the old config.
+            If the lost nodes can still be started, do that instead: it loses nothing.""";
+
+    @Option(names = "--yes", description = "Accepts that writes may be lost, without asking.")
+    private boolean yes;
+
+    /**
+     * Prints what will happen and what may be lost, and asks unless {@code --yes} was given.
+     *
+     * @throws UsageException if there is no terminal to ask at
+     * @throws IllegalStateException if the operator declines
+     */
+    void require(String plan, PrintWriter err) {
+        err.println(plan);
+        err.println(RISKS);
+        if (yes) {
+            return;
+        }
+        Console console = System.console();
+        if (console == null) {
+            throw new UsageException("nothing was changed; to accept this, add --yes");
+        }
+        String answer = console.readLine("Type yes to continue: ");
+        if (answer == null || !answer.strip().equalsIgnoreCase("yes")) {
+            throw new IllegalStateException("nothing was changed");
+        }
+    }
+}

@@ -1,0 +1,137 @@
+package io.quorate.cli.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.api.ClusterId;
+import io.quorate.cli.Cli;
+import io.quorate.cli.backup.Salvage;
+import io.quorate.cli.local.FolderMembers;
+import io.quorate.cli.local.Folders;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A new cluster continues with what the survivors of a lost quorum have. */
+@Timeout(300)
+class LostQuorumTest {
+
+    @TempDir Path directory;
+
+    private FolderCluster cluster(String... options) throws IOException {
+        FolderCluster cluster = new FolderCluster(directory.resolve("c"), options);
+        // The folder of logs marks a cluster of 'quorate up'.
+        Files.createDirectory(cluster.folder().path().resolve("log"));
+        cluster.start(1, 2, 3);
+        cluster.ok("kv", "put", "before", "1");
+        cluster.awaitApplied();
+        return cluster;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"raft", "paxos"})
+    void aRecoveryKeepsTheLogBeyondTheStoreAndKeepsOldNodesOut(String engine) throws IOException {
+        try (FolderCluster cluster = cluster("--engine=" + engine, "--secure")) {
+            assertThat(cluster.run("cluster", "recover", "--yes").err()).contains("has a quorum");
+            cluster.ok("cluster", "transfer-leader", "1");
+            cluster.ok("kv", "put", "acknowledged", "2");
+            cluster.ok("cluster", "snapshot");
+            cluster.ok("kv", "put", "last", "3");
+            cluster.kill(2, 3);
+            cluster.kill(1);
+            // After a power failure, the store may lack any write that the log holds.
+            Folders.remove(cluster.config(1).dataDirectory().resolve("kv"));
+            Path data = cluster.config(2).dataDirectory();
+            Path oldDisk = Files.move(data, directory.resolve("old-disk"));
+            cluster.wipe(3);
+
+            Cli asked = cluster.run("cluster", "recover", "--timeout", "1");
+            assertThat(asked.exit()).isEqualTo(2);
+            assertThat(asked.err()).contains("only the lost nodes are lost", "add --yes");
+            assertThat(cluster.config(1).cluster().name()).isEqualTo("c");
+
+            Cli recovered = cluster.ok("cluster", "recover", "--yes", "--timeout", "1", "--json");
+            assertThat(recovered.json()).containsEntry("newCluster", "c-r1");
+            cluster.start(2, 3);
+            assertThat(cluster.ok("kv", "range", "a", "z").out())
+                    .contains("before", "acknowledged", "last");
+            cluster.ok("kv", "put", "new", "4");
+
+            cluster.kill(2);
+            cluster.wipe(2);
+            Files.move(oldDisk, data);
+            assertThatThrownBy(() -> cluster.start(2)).hasMessageContaining("wrong cluster");
+        }
+    }
+
+    @Test
+    void theNewestWritesOfAllSurvivorsAreSavedAcrossAChangeOfEngine() throws IOException {
+        try (FolderCluster cluster = cluster()) {
+            cluster.kill(1);
+            cluster.ok("cluster", "switch-engine", "paxos", "--without", "1");
+            cluster.ok("kv", "put", "last", "2");
+            cluster.kill(2, 3);
+            Folders.remove(cluster.config(2).dataDirectory().resolve("kv"));
+            cluster.wipe(3);
+
+            String file = directory.resolve("saved").toString();
+            String config = cluster.folder().config().toString();
+            assertThat(Cli.run("cluster", "salvage", file, "--config", config).exit()).isEqualTo(2);
+            Cli saved =
+                    FolderCluster.succeeded(
+                            Cli.run(
+                                    "cluster",
+                                    "salvage",
+                                    file,
+                                    "--config",
+                                    config,
+                                    "--yes",
+                                    "--json"));
+            assertThat(saved.json()).containsEntry("engine", "paxos");
+
+            try (FolderCluster next = new FolderCluster(directory.resolve("next"), "--nodes=1")) {
+                String nextConfig = next.folder().config().toString();
+                FolderCluster.succeeded(
+                        Cli.run("cluster", "restore", file, "--config", nextConfig));
+                next.start(1);
+                assertThat(next.ok("kv", "range", "a", "z").out()).contains("before", "last");
+            }
+        }
+    }
+
+    @Test
+    void anInterruptedRecoveryGoesOnAndIgnoresTheHistoryOfWipedNodes() throws IOException {
+        try (FolderCluster cluster = cluster()) {
+            cluster.kill(1, 2, 3);
+            cluster.wipe(2, 3);
+            cluster.start(2, 3);
+            for (int i = 0; i < 3; i++) {
+                cluster.ok("kv", "put", "foreign", "2");
+            }
+            cluster.kill(2, 3);
+
+            // The state after a crash that follows the renaming.
+            Salvage.into(
+                    cluster.folder().recoveryBackup(),
+                    List.of(cluster.config(1), cluster.config(2), cluster.config(3)),
+                    warning -> {});
+            new FolderMembers(cluster.folder()).rename(new ClusterId("second"), "raft");
+            Cli up = cluster.run("up");
+            assertThat(up.exit()).isEqualTo(2);
+            assertThat(up.err()).contains("repeat it: quorate cluster recover");
+
+            assertThat(cluster.ok("cluster", "recover").out()).contains("second");
+            assertThat(cluster.folder().recoveryBackup()).doesNotExist();
+            cluster.start(2, 3);
+            assertThat(cluster.ok("kv", "range", "a", "z").out())
+                    .contains("before")
+                    .doesNotContain("foreign");
+        }
+    }
+}

@@ -1,0 +1,140 @@
+package io.quorate.cli.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.api.ClusterId;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.EngineStatus;
+import io.quorate.api.NodeId;
+import io.quorate.cli.Cli;
+import io.quorate.cli.local.FolderMembers;
+import io.quorate.kv.protocol.KvConnection;
+import io.quorate.kv.v1.StateRequest;
+import io.quorate.server.digest.StateReceiver;
+import io.quorate.server.node.NodeRejoin;
+import io.quorate.server.peer.PeerConnections;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A node that has lost its data comes back under its own number, as a pod with a new volume does.
+ */
+@Timeout(300)
+class ReplaceTest {
+
+    @TempDir Path directory;
+
+    @Test
+    void aWipedNodeJoinsOnlyAsALearnerAndItsOldDiskStaysOut() throws Exception {
+        try (FolderCluster cluster = new FolderCluster(directory.resolve("c"))) {
+            cluster.start(1, 2, 3);
+            cluster.ok("kv", "put", "before", "1");
+            cluster.awaitApplied();
+            assertThat(cluster.ok("cluster", "replace", "3").out()).contains("nothing was changed");
+            cluster.kill(3);
+            Path data = cluster.config(3).dataDirectory();
+            Path oldDisk = Files.move(data, directory.resolve("old-disk"));
+            cluster.ok("kv", "put", "after", "2");
+
+            NodeRejoin rejoin = new NodeRejoin(cluster.config(3));
+            rejoin.beforeStart();
+            assertStopsForLostData(cluster);
+            assertThat(rejoin.join()).as("a voter joins again").isFalse();
+            assertLeaderRefusesAVoter(cluster);
+
+            demoteByAnInterruptedCommand(cluster);
+            assertThat(rejoin.join()).isTrue();
+            assertThat(data.resolve("set-aside-1/consensus")).isDirectory();
+            // The node is lost again before it is promoted, while nothing is written.
+            cluster.start(3);
+            cluster.ok("cluster", "replace", "3", "--learner");
+            cluster.kill(3);
+            Path secondDisk = Files.move(data, directory.resolve("second-disk"));
+            rejoin.beforeStart();
+            cluster.start(3);
+            assertVotesAgain(cluster);
+
+            cluster.kill(3);
+            for (Path disk : new Path[] {oldDisk, secondDisk}) {
+                cluster.wipe(3);
+                Files.move(disk, data);
+                assertStopsForLostData(cluster);
+            }
+        }
+    }
+
+    @Test
+    void aNodeJoinsTheEngineThatTheClusterHasChangedTo() throws Exception {
+        try (FolderCluster cluster = new FolderCluster(directory.resolve("c"))) {
+            cluster.start(1, 2, 3);
+            cluster.ok("kv", "put", "before", "1");
+            cluster.ok("cluster", "switch-engine", "paxos");
+            new FolderMembers(cluster.folder()).rename(new ClusterId("c"), "paxos");
+            cluster.ok("kv", "put", "after", "2");
+            cluster.awaitApplied();
+            cluster.kill(3);
+            cluster.wipe(3);
+
+            NodeRejoin rejoin = new NodeRejoin(cluster.config(3));
+            rejoin.beforeStart();
+            assertStopsForLostData(cluster);
+            demoteByAnInterruptedCommand(cluster);
+            long epoch = status(cluster, cluster.leader()).epoch();
+            assertThat(rejoin.join()).isTrue();
+
+            cluster.kill(1, 2);
+            cluster.start(3);
+            assertThat(status(cluster, 3).epoch()).as("its promise").isGreaterThanOrEqualTo(epoch);
+            assertThat(status(cluster, 3).membership().learners()).containsExactly(NodeId.of(3));
+            cluster.start(1, 2);
+            assertVotesAgain(cluster);
+        }
+    }
+
+    private static EngineStatus status(FolderCluster cluster, int id) {
+        return cluster.node(id).engineStatus().orElseThrow();
+    }
+
+    private static void assertStopsForLostData(FolderCluster cluster) {
+        cluster.start(3);
+        assertThat(cluster.node(3).stopped().toCompletableFuture().join().error())
+                .isInstanceOf(ConsensusError.Amnesia.class);
+        cluster.kill(3);
+    }
+
+    private static void assertLeaderRefusesAVoter(FolderCluster cluster) {
+        KvConnection connection =
+                PeerConnections.open(
+                        cluster.config(3), cluster.node(cluster.leader()).clientAddress());
+        try (StateReceiver receiver = new StateReceiver()) {
+            receiver.request(connection, StateRequest.newBuilder().setLearner(3).build());
+            assertThatThrownBy(() -> receiver.copyTo(OutputStream.nullOutputStream()))
+                    .hasMessageContaining("node 3 is not a learner");
+        } finally {
+            connection.close();
+        }
+    }
+
+    private static void demoteByAnInterruptedCommand(FolderCluster cluster) {
+        Cli waited = cluster.run("cluster", "replace", "3", "--wait", "0");
+        assertThat(waited.exit()).as(waited.err()).isEqualTo(1);
+        assertThat(waited.err())
+                .contains("node 3 is a learner now", "until you repeat this command");
+    }
+
+    /** Node 3 has all data, and forms a quorum with one other node. */
+    private static void assertVotesAgain(FolderCluster cluster) {
+        assertThat(cluster.ok("cluster", "replace", "3").out())
+                .contains("node 3 was replaced, and is a voter");
+        cluster.awaitApplied();
+        cluster.kill(1);
+        cluster.ok("kv", "put", "later", "3");
+        cluster.ok("cluster", "transfer-leader", "3");
+        assertThat(cluster.ok("kv", "range", "a", "z").out()).contains("before", "after", "later");
+    }
+}

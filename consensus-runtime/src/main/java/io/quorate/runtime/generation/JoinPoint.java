@@ -1,0 +1,179 @@
+package io.quorate.runtime.generation;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.LogFormat;
+import io.quorate.api.Member;
+import io.quorate.api.Membership;
+import io.quorate.api.NodeId;
+import io.quorate.api.ProposalResult;
+import io.quorate.api.ReplicaLog;
+import io.quorate.api.SnapshotInfo;
+import io.quorate.api.SnapshotStore;
+import io.quorate.api.Storage;
+import io.quorate.runtime.host.Incarnations;
+import io.quorate.runtime.support.Fields;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * The point from which a node that has lost its storage joins again under its own ID: a snapshot of
+ * the leader in which the node is a learner.
+ *
+ * <p>Invariant: the snapshot contains a position that was proposed after the node had asked for it.
+ * So it contains every position in whose quorum the lost storage may have counted.
+ *
+ * @param epoch the leader's epoch, as its engine numbers it; the node ignores earlier leaders
+ */
+public record JoinPoint(Generation generation, SnapshotInfo snapshot, long epoch) {
+
+    private static final int VERSION = 1;
+
+    /** Writes the state of the snapshot. */
+    @FunctionalInterface
+    public interface State {
+        void writeTo(OutputStream out) throws IOException;
+    }
+
+    /**
+     * Takes a snapshot on the leader, for a node that runs no engine at the moment. Fails with a
+     * {@link io.quorate.api.ConsensusException} unless this node leads, and the other is a learner.
+     */
+    public static CompletionStage<JoinPoint> take(
+            SwitchableEngine leader, Engines engines, NodeId learner) {
+        RunningGeneration running = leader.running();
+        LogFormat format = format(engines, running.generation());
+        // A new position also makes this join point later than any that the node was given before.
+        return running.engine()
+                .propose(new Seal.Blank().encode())
+                .thenApply(JoinPoint::decidedPosition)
+                .thenCompose(
+                        position ->
+                                running.engine()
+                                        .snapshot()
+                                        .thenApply(taken -> current(leader, running, position)))
+                .thenApply(point -> point.requireLearner(format, learner));
+    }
+
+    private static long decidedPosition(ProposalResult result) {
+        if (result instanceof ProposalResult.Decided decided) {
+            return decided.position();
+        }
+        throw result instanceof ProposalResult.Refused refused
+                ? refused.error().asException()
+                : new ConsensusError.LeadershipLost("no position was decided").asException();
+    }
+
+    private static JoinPoint current(
+            SwitchableEngine leader, RunningGeneration running, long positionMin) {
+        SnapshotInfo snapshot =
+                leader.snapshots(running.generation())
+                        .current()
+                        .filter(
+                                info ->
+                                        info.position() >= positionMin
+                                                && running.machine().isOpen())
+                        .orElseThrow(() -> invalid("the leader could not take a new snapshot yet"));
+        return new JoinPoint(running.generation(), snapshot, running.engine().status().epoch());
+    }
+
+    private JoinPoint requireLearner(LogFormat format, NodeId node) {
+        List<Membership> memberships = format.memberships(List.of(), Optional.of(snapshot));
+        boolean isLearner =
+                !memberships.isEmpty()
+                        && memberships.stream()
+                                .allMatch(
+                                        all -> !all.member(node).map(Member::isVoter).orElse(true));
+        if (!isLearner) {
+            throw invalid("node " + node + " is not a learner, so it cannot join again");
+        }
+        return this;
+    }
+
+    /**
+     * Fills a new storage, which was opened for the engine {@link Generation#origin}. If this is
+     * interrupted, peers still find that the node has lost its data.
+     */
+    public void writeTo(Storage storage, int group, Engines engines, State state)
+            throws IOException {
+        List<Bytes> records = format(engines, generation).startingAt(snapshot, epoch);
+        if (records.isEmpty()) {
+            throw unsupported(generation);
+        }
+        GenerationStorage stores = new GenerationStorage(storage, group);
+        try (SnapshotStore.Draft draft =
+                stores.snapshots(generation).create(snapshot.position(), snapshot.header())) {
+            state.writeTo(draft.out());
+            draft.publish();
+        }
+        int log = stores.of(generation.number());
+        append(storage.openLog(log, GenerationStorage.IGNORED), records);
+        if (generation.number() > 0) {
+            GenerationChain.from(generation).writeTo(stores);
+            storage.rename(StoredGroup.CHANGED);
+        }
+        Incarnations.replaceAt(snapshot.position(), storage, log);
+    }
+
+    private static void append(ReplicaLog log, List<Bytes> records) throws IOException {
+        try (log) {
+            log.replay((lsn, record) -> {});
+            log.append(records);
+        }
+        if (log.durableLsn() < log.lastLsn()) {
+            throw new IOException("the new log cannot be written");
+        }
+    }
+
+    private static LogFormat format(Engines engines, Generation generation) {
+        return engines.needed(generation.engine())
+                .logFormat()
+                .orElseThrow(() -> unsupported(generation));
+    }
+
+    private static RuntimeException unsupported(Generation generation) {
+        return invalid(
+                "engine '"
+                        + generation.engine()
+                        + "' cannot take a node back: remove it, and add one under a new number");
+    }
+
+    private static RuntimeException invalid(String problem) {
+        return new ConsensusError.Invalid(problem).asException();
+    }
+
+    /** The bytes that the leader sends to the learner. */
+    public Bytes encode() {
+        return Fields.write(
+                out -> {
+                    out.writeByte(VERSION);
+                    generation.writeTo(out);
+                    Fields.snapshot(out, Optional.of(snapshot));
+                    out.writeLong(epoch);
+                });
+    }
+
+    /**
+     * Reads the result of {@link #encode}.
+     *
+     * @throws IllegalArgumentException if the bytes are malformed, or of a newer build
+     */
+    public static JoinPoint decode(Bytes bytes) {
+        return Fields.read(
+                bytes,
+                in -> {
+                    int version = in.readByte();
+                    if (version != VERSION) {
+                        throw new IllegalArgumentException("a join point of version " + version);
+                    }
+                    return new JoinPoint(
+                            Generation.readFrom(in),
+                            Fields.snapshot(in)
+                                    .orElseThrow(() -> new IllegalArgumentException("no snapshot")),
+                            in.readLong());
+                });
+    }
+}

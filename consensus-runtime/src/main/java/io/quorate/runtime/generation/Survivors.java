@@ -1,0 +1,178 @@
+package io.quorate.runtime.generation;
+
+import io.quorate.api.Capability;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.EngineProvider;
+import io.quorate.api.LogFormat;
+import io.quorate.api.Membership;
+import io.quorate.api.NodeId;
+import io.quorate.api.ReplicaLog;
+import io.quorate.api.SnapshotInfo;
+import io.quorate.api.SnapshotStore;
+import io.quorate.api.StateMachine;
+import io.quorate.runtime.generation.GenerationMachine.Closing;
+import io.quorate.runtime.host.Incarnations;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The storages of stopped nodes of a group that has lost its quorum. Together they yield the newest
+ * state that is left: their newest snapshot, and all later commands in their logs. That state may
+ * contain commands that were never decided, so only a new group may continue from it.
+ */
+public final class Survivors {
+
+    private static final GenerationMachine.Listener IGNORED =
+            new GenerationMachine.Listener() {
+                @Override
+                public void closed(Closing closing) {}
+
+                @Override
+                public void reopened(Closing closing, String reason) {}
+
+                @Override
+                public void opened(Closing closing, Generation next) {}
+            };
+
+    private final Map<NodeId, StoredGroup> storages;
+    private final int group;
+    private final Engines engines;
+
+    /** The generations that any of the storages has, by their numbers. */
+    private final TreeMap<Integer, Generation> generations = new TreeMap<>();
+
+    /**
+     * Leaves out each storage that is not the one by which another of them knows its node: nodes
+     * that were wiped together may have begun a history of their own.
+     *
+     * @param members the members that the group began with
+     */
+    public Survivors(
+            Map<NodeId, StoredGroup> found, int group, Membership members, Engines engines) {
+        this.group = group;
+        this.engines = engines;
+        this.storages = new TreeMap<>(found);
+        storages.keySet().removeIf(node -> isDisowned(node, found));
+        for (StoredGroup stored : storages.values()) {
+            GenerationChain.read(new GenerationStorage(stored.storage(), group))
+                    .map(GenerationChain::all)
+                    .orElseGet(() -> List.of(Generation.first(stored.firstEngine(), members)))
+                    .forEach(each -> generations.putIfAbsent(each.number(), each));
+        }
+    }
+
+    private static boolean isDisowned(NodeId node, Map<NodeId, StoredGroup> found) {
+        StoredGroup own = found.get(node);
+        return own != null
+                && found.values().stream().anyMatch(witness -> isDisowned(node, own, witness));
+    }
+
+    private static boolean isDisowned(NodeId node, StoredGroup own, StoredGroup witness) {
+        return own.enginesByLog().keySet().stream()
+                .anyMatch(
+                        log ->
+                                Incarnations.isDisowned(
+                                        node, own.storage(), witness.storage(), log));
+    }
+
+    /** The nodes whose storages are used. */
+    public List<NodeId> nodes() {
+        return List.copyOf(storages.keySet());
+    }
+
+    /** The engine that served the group last; empty if there is no storage. */
+    public Optional<String> engine() {
+        return Optional.ofNullable(generations.lastEntry()).map(last -> last.getValue().engine());
+    }
+
+    /**
+     * Restores the newest snapshot, if it is ahead of the state.
+     *
+     * @param state empty, or the state of one of the nodes
+     */
+    public void restoreNewestSnapshot(StateMachine state) throws IOException {
+        for (Generation generation : generations.descendingMap().values()) {
+            for (StoredGroup stored : storagesOf(generation)) {
+                GenerationStorage stores = new GenerationStorage(stored.storage(), group);
+                SnapshotStore snapshots = stores.snapshots(generation);
+                Optional<SnapshotInfo> snapshot =
+                        stores.snapshotOf(generation)
+                                .filter(info -> info.position() > state.lastApplied());
+                if (snapshot.isPresent() && !snapshots.isDamaged()) {
+                    try (InputStream in = snapshots.open(snapshot.get())) {
+                        state.restore(snapshot.get().position(), in);
+                    }
+                }
+            }
+        }
+    }
+
+    /**
+     * Applies the commands that the logs hold beyond the state.
+     *
+     * @throws io.quorate.api.ConsensusException if all logs begin after the state
+     */
+    public void replay(StateMachine state) {
+        for (Generation generation : generations.values()) {
+            Map.Entry<Integer, Generation> next = generations.higherEntry(generation.number());
+            if (next == null
+                    || !GenerationMachine.containsHistory(state.lastApplied(), next.getValue())) {
+                replay(generation, state);
+            }
+        }
+    }
+
+    private void replay(Generation generation, StateMachine state) {
+        EngineProvider engine = engines.needed(generation.engine());
+        GenerationMachine machine =
+                new GenerationMachine(state, generation, IGNORED, state.lastApplied());
+        long applied = machine.lastApplied();
+        SurvivingCommands commands = new SurvivingCommands(format(engine));
+        List<ReplicaLog> logs = new ArrayList<>();
+        try {
+            for (StoredGroup stored : storagesOf(generation)) {
+                int number = GenerationStorage.of(generation.number(), group);
+                Optional<SnapshotInfo> snapshot = stored.storage().snapshots(number).current();
+                if (snapshot.map(SnapshotInfo::position).orElse(0L) <= applied) {
+                    ReplicaLog log = stored.storage().openLog(number, GenerationStorage.IGNORED);
+                    logs.add(log);
+                    commands.add(log, snapshot);
+                }
+            }
+            if (logs.isEmpty()) {
+                throw gapAfter(applied, generation);
+            }
+            if (!engine.capabilities().contains(Capability.OUT_OF_ORDER_DECISION)) {
+                commands.dropSuperseded();
+            }
+            commands.forEachBatchAfter(applied, machine::apply);
+        } finally {
+            logs.forEach(ReplicaLog::close);
+        }
+    }
+
+    private List<StoredGroup> storagesOf(Generation generation) {
+        int log = GenerationStorage.of(generation.number(), group);
+        return storages.values().stream()
+                .filter(stored -> stored.enginesByLog().containsKey(log))
+                .toList();
+    }
+
+    private static LogFormat format(EngineProvider engine) {
+        String problem = "the log of engine '" + engine.name() + "' cannot be read without it";
+        return engine.logFormat().orElseThrow(new ConsensusError.Invalid(problem)::asException);
+    }
+
+    private static RuntimeException gapAfter(long position, Generation generation) {
+        return new ConsensusError.Corrupt(
+                        "the snapshot of " + generation,
+                        0,
+                        "it is damaged, and no log continues after position " + position)
+                .asException();
+    }
+}

@@ -1,0 +1,199 @@
+package io.quorate.server.node;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.Providers;
+import io.quorate.api.Storage;
+import io.quorate.api.StorageProvider;
+import io.quorate.kv.protocol.KvConnection;
+import io.quorate.kv.protocol.KvFailure;
+import io.quorate.kv.v1.MemberStatus;
+import io.quorate.kv.v1.StateReply;
+import io.quorate.kv.v1.StateRequest;
+import io.quorate.kv.v1.StatusReply;
+import io.quorate.runtime.generation.Engines;
+import io.quorate.runtime.generation.JoinPoint;
+import io.quorate.server.config.DeploymentMode;
+import io.quorate.server.config.NodeConfig;
+import io.quorate.server.config.NodeFolder;
+import io.quorate.server.digest.StateReceiver;
+import io.quorate.server.observe.RepairProbes;
+import io.quorate.server.peer.PeerConnections;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gives a stopped node that has lost its data a new storage, from a {@link JoinPoint} of the
+ * leader. This works only while the node is a learner, which {@code quorate cluster replace}
+ * arranges.
+ */
+public final class NodeRejoin {
+
+    private static final Logger LOG = LoggerFactory.getLogger(NodeRejoin.class);
+    private static final long RETRY_MILLIS = 2_000;
+
+    private final NodeConfig config;
+    private final NodeFolder folder;
+
+    public NodeRejoin(NodeConfig config) {
+        this.config = config;
+        this.folder = new NodeFolder(config.dataDirectory());
+    }
+
+    private StorageProvider storages() {
+        return Providers.storages().named(config.storage());
+    }
+
+    private boolean isPossible() {
+        return config.mode() == DeploymentMode.REPLICATED && storages().survivesProcess();
+    }
+
+    /**
+     * Prepares the start of a voter of the config that has no log: it joins again if the cluster
+     * has made it a learner. Does nothing for any other node.
+     */
+    public void beforeStart() throws InterruptedException {
+        boolean votes =
+                config.members().stream()
+                        .anyMatch(member -> member.id().equals(config.self()) && member.isVoter());
+        if (!isPossible() || !votes || folder.hasLog()) {
+            return;
+        }
+        List<StatusReply> statuses = MemberStatuses.of(config);
+        if (!join(statuses)) {
+            // The config may name a later engine. Peers would refuse a storage that is made for it.
+            statuses.stream()
+                    .filter(status -> status.getGeneration() > 0)
+                    .findFirst()
+                    .ifPresent(status -> open(FirstEngine.of(status)).close());
+        }
+    }
+
+    /** Whether an error means that the node has lost data, so that {@link #join} may help. */
+    public static boolean helpsAfter(ConsensusError error) {
+        return error instanceof ConsensusError.Amnesia || error instanceof ConsensusError.Corrupt;
+    }
+
+    /**
+     * Sets the node's files aside, and replaces them. Retries for as long as the node is a learner.
+     *
+     * @return whether the node can start; false if no member reports it as a learner
+     * @throws UncheckedIOException if the files cannot be written
+     * @throws IllegalStateException if the leader runs a build that cannot take a node back
+     */
+    public boolean join() throws InterruptedException {
+        return isPossible() && join(MemberStatuses.of(config));
+    }
+
+    private boolean join(List<StatusReply> first) throws InterruptedException {
+        RepairProbes probes = new RepairProbes(config);
+        try {
+            for (List<StatusReply> statuses = first;
+                    statuses.stream().anyMatch(this::listsAsLearner);
+                    statuses = MemberStatuses.of(config)) {
+                probes.start();
+                if (tryToJoin(statuses)) {
+                    return true;
+                }
+                Thread.sleep(RETRY_MILLIS);
+            }
+            return false;
+        } finally {
+            probes.stop();
+        }
+    }
+
+    private boolean listsAsLearner(StatusReply status) {
+        return member(status, config.self().value()).filter(self -> !self.getVotes()).isPresent();
+    }
+
+    private static Optional<MemberStatus> member(StatusReply status, int node) {
+        return status.getMembersList().stream().filter(each -> each.getNode() == node).findFirst();
+    }
+
+    private boolean tryToJoin(List<StatusReply> statuses) {
+        Optional<MemberStatus> leader =
+                statuses.stream()
+                        .sorted((one, other) -> Long.compare(other.getEpoch(), one.getEpoch()))
+                        .flatMap(status -> member(status, status.getLeader()).stream())
+                        .filter(member -> !member.getClientAddress().isEmpty())
+                        .findFirst();
+        if (leader.isEmpty()) {
+            LOG.warn("node {} waits for a leader, to join again", config.self());
+            return false;
+        }
+        try {
+            fetch(leader.get());
+            return true;
+        } catch (KvFailure e) {
+            LOG.warn(
+                    "node {} waits for a snapshot of node {}, to join again: {}",
+                    config.self(),
+                    leader.get().getNode(),
+                    e.getMessage());
+            return false;
+        } catch (IOException e) {
+            throw new UncheckedIOException(
+                    "node " + config.self() + " cannot join again: " + e.getMessage(), e);
+        }
+    }
+
+    private void fetch(MemberStatus leader) throws IOException {
+        KvConnection connection = PeerConnections.open(config, leader.getClientAddress());
+        try (StateReceiver receiver = new StateReceiver()) {
+            receiver.request(
+                    connection,
+                    StateRequest.newBuilder().setLearner(config.self().value()).build());
+            JoinPoint point = joinPoint(receiver, leader);
+            folder.setAside()
+                    .ifPresent(
+                            to -> LOG.warn("node {} keeps its old files in {}", config.self(), to));
+            write(point, receiver);
+            LOG.info(
+                    "node {} joins again from the snapshot of node {} at position {}",
+                    config.self(),
+                    leader.getNode(),
+                    point.snapshot().position());
+        } finally {
+            connection.close();
+        }
+    }
+
+    private static JoinPoint joinPoint(StateReceiver receiver, MemberStatus leader)
+            throws IOException {
+        StateReply reply = receiver.next();
+        while (StateReply.getDefaultInstance().equals(reply)) {
+            reply = receiver.next();
+        }
+        if (reply == null || reply.getJoinPoint().isEmpty()) {
+            throw new IllegalStateException(
+                    "node "
+                            + leader.getNode()
+                            + " leads, and its build cannot take a node back: upgrade it first");
+        }
+        return JoinPoint.decode(Bytes.wrap(reply.getJoinPoint().toByteArray()));
+    }
+
+    private void write(JoinPoint point, StateReceiver receiver) throws IOException {
+        String engine = point.generation().origin();
+        try (Storage storage = open(engine)) {
+            point.writeTo(
+                    storage,
+                    Node.GROUP,
+                    Engines.onClassPath(config::engineSettings),
+                    receiver::copyTo);
+        } catch (KvFailure e) {
+            // Otherwise each retry would set an incomplete storage aside.
+            storages().destroy(config.storageContext(engine));
+            throw e;
+        }
+    }
+
+    private Storage open(String engine) {
+        return storages().open(config.storageContext(engine));
+    }
+}

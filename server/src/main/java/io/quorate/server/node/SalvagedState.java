@@ -1,0 +1,193 @@
+package io.quorate.server.node;
+
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
+import io.quorate.api.Membership;
+import io.quorate.api.NodeId;
+import io.quorate.api.Providers;
+import io.quorate.api.Settings;
+import io.quorate.api.StateMachine;
+import io.quorate.api.StateSnapshot;
+import io.quorate.kv.KvStore;
+import io.quorate.kv.KvStoreContext;
+import io.quorate.kv.KvStoreProvider;
+import io.quorate.kv.state.KvStateMachine;
+import io.quorate.kv.state.VersionedStore;
+import io.quorate.runtime.generation.Engines;
+import io.quorate.runtime.generation.StoredGroup;
+import io.quorate.runtime.generation.Survivors;
+import io.quorate.server.config.NodeConfig;
+import io.quorate.server.config.NodeFolder;
+import io.quorate.server.config.Part;
+import io.quorate.server.digest.DivergenceMark;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * The newest state in the files of stopped nodes, for a cluster that has lost its quorum: the
+ * newest of their stores and snapshots, and all later commands in their logs.
+ *
+ * @param file the state, in the format of snapshots
+ * @param applied the position up to which a node had applied the commands, so that they are known
+ *     to be decided
+ * @param position the position of the state
+ * @param engine the engine that served the cluster last
+ * @param nodes the nodes whose files were read
+ */
+public record SalvagedState(
+        Path file, long applied, long position, String engine, List<NodeId> nodes) {
+
+    /**
+     * Builds the state without changing the files of any node.
+     *
+     * @param configs at least one; nodes without files are skipped
+     * @param scratch an empty folder, which gets the state's file and a temporary store
+     * @param warnings receives the reason for each log or store that is left out
+     * @throws IllegalStateException if the files hold no state
+     * @throws ConsensusException if a node runs, or its files belong to another cluster or node
+     */
+    public static SalvagedState of(
+            List<NodeConfig> configs, Path scratch, Consumer<String> warnings) throws IOException {
+        Map<NodeId, StoredGroup> logs = new TreeMap<>();
+        try {
+            for (NodeConfig config : configs) {
+                openLog(config, warnings).ifPresent(log -> logs.put(config.self(), log));
+            }
+            NodeConfig first = configs.get(0);
+            Survivors survivors =
+                    new Survivors(
+                            logs,
+                            Node.GROUP,
+                            Membership.initial(first.members()),
+                            Engines.onClassPath(first::engineSettings));
+            List<NodeConfig> usable = new ArrayList<>();
+            for (NodeConfig config : configs) {
+                if (logs.containsKey(config.self()) && !survivors.nodes().contains(config.self())) {
+                    warnings.accept("node " + config.self() + " is left out: it has lost its data");
+                } else {
+                    usable.add(config);
+                }
+            }
+            return build(first, usable, survivors, scratch, warnings);
+        } finally {
+            logs.values().forEach(StoredGroup::close);
+        }
+    }
+
+    private static Optional<StoredGroup> openLog(NodeConfig config, Consumer<String> warnings) {
+        if (!new NodeFolder(config.dataDirectory()).hasLog()) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(
+                    StoredGroup.open(
+                            Providers.storages().named(config.storage())::openForTrial,
+                            config.storageContext(config.engine()),
+                            Node.GROUP));
+        } catch (ConsensusException e) {
+            if (!(e.error() instanceof ConsensusError.Corrupt)) {
+                throw e;
+            }
+            warnings.accept("the log of node " + config.self() + " is left out: " + e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    private static SalvagedState build(
+            NodeConfig first,
+            List<NodeConfig> configs,
+            Survivors survivors,
+            Path scratch,
+            Consumer<String> warnings)
+            throws IOException {
+        Path file = scratch.resolve("state");
+        try (KvStore store = stores(first).open(storeContext(first, scratch))) {
+            VersionedStore versioned = new VersionedStore(store);
+            StateMachine state = new KvStateMachine(versioned);
+            List<NodeId> nodes = new ArrayList<>();
+            for (NodeConfig config : configs) {
+                if (takeStore(config, state, file, warnings)
+                        || survivors.nodes().contains(config.self())) {
+                    nodes.add(config.self());
+                }
+            }
+            survivors.restoreNewestSnapshot(state);
+            long applied = state.lastApplied();
+            survivors.replay(state);
+            if (state.lastApplied() == 0) {
+                throw new IllegalStateException("no node on this machine has any data left");
+            }
+            return new SalvagedState(
+                    file,
+                    applied,
+                    write(versioned.view(), file),
+                    survivors.engine().orElse(first.engine()),
+                    List.copyOf(nodes));
+        }
+    }
+
+    /** Copies a node's store into {@code state} if it is ahead. Returns whether it is usable. */
+    private static boolean takeStore(
+            NodeConfig config, StateMachine state, Path file, Consumer<String> warnings)
+            throws IOException {
+        String leftOut = "the store of node " + config.self() + " is left out: ";
+        if (new DivergenceMark(config.dataDirectory()).read().isPresent()) {
+            warnings.accept(leftOut + "it has diverged");
+            return false;
+        }
+        long position = 0;
+        try (KvStore store =
+                stores(config)
+                        .openForTrial(storeContext(config, config.dataDirectory()))
+                        .orElse(null)) {
+            if (store == null) {
+                return false;
+            }
+            if (store.appliedPosition() > state.lastApplied()) {
+                position = write(store.view(), file);
+            }
+        } catch (ConsensusException | UncheckedIOException e) {
+            warnings.accept(leftOut + e.getMessage());
+            return false;
+        }
+        if (position > 0) {
+            try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
+                state.restore(position, in);
+            }
+        }
+        return true;
+    }
+
+    /** Writes and closes a view, and returns its position. */
+    private static long write(StateSnapshot view, Path file) throws IOException {
+        try (view;
+                OutputStream out = new BufferedOutputStream(Files.newOutputStream(file))) {
+            view.writeTo(out);
+            return view.position();
+        }
+    }
+
+    private static KvStoreProvider stores(NodeConfig config) {
+        return KvStoreProvider.all().named(config.store());
+    }
+
+    private static KvStoreContext storeContext(NodeConfig config, Path folder) {
+        return new KvStoreContext(
+                folder.resolve(NodeConfig.STORE_FOLDER),
+                config.kvLimits(),
+                false,
+                Settings.of(stores(config), config.settingsOf(Part.STORE)));
+    }
+}
