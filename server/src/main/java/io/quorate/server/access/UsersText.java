@@ -7,9 +7,11 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import javax.security.auth.x500.X500Principal;
@@ -30,6 +32,7 @@ import javax.security.auth.x500.X500Principal;
 public final class UsersText {
 
     private static final Pattern BLANKS = Pattern.compile("\\s+");
+    private static final Pattern AFTER_SUBJECT = Pattern.compile("\\s(#|until\\s+\\d)");
     private static final String HASH = "sha256:";
     private static final int HASH_BYTES = 32;
     private static final String FORMS =
@@ -65,6 +68,37 @@ public final class UsersText {
             throw new IllegalArgumentException(String.join("; ", problems));
         }
         return new Users(credentials);
+    }
+
+    /** A warning for each line of a valid text that does not do what it seems to say. */
+    static List<String> warnings(String text) {
+        List<String> warnings = new ArrayList<>();
+        Map<String, Integer> hashes = new HashMap<>();
+        String[] lines = text.split("\\R", -1);
+        for (int i = 0; i < lines.length; i++) {
+            String[] words = BLANKS.split(lines[i].strip(), 4);
+            if (words.length < 4 || words[0].startsWith("#")) {
+                continue;
+            }
+            if (words[2].equals("subject") && AFTER_SUBJECT.matcher(words[3]).find()) {
+                warnings.add(
+                        "line "
+                                + (i + 1)
+                                + ": what follows the subject counts as a part of it; only tokens take 'until', and a comment needs its own line");
+            } else if (words[2].equals("token")) {
+                String hash = BLANKS.split(words[3], 2)[0].toLowerCase(Locale.ROOT);
+                Integer first = hashes.putIfAbsent(hash, i + 1);
+                if (first != null) {
+                    warnings.add(
+                            "line "
+                                    + (i + 1)
+                                    + " repeats the token of line "
+                                    + first
+                                    + ", which counts as long as it has not expired");
+                }
+            }
+        }
+        return warnings;
     }
 
     /** The line that admits a token in a users file. */

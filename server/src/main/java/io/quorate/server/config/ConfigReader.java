@@ -152,6 +152,9 @@ public final class ConfigReader {
                         .find(text(part.key()))
                         .ifPresent(provider -> checkSettings(part, provider, members));
             }
+            if (mistakes.isEmpty()) {
+                warnings.addAll(IgnoredSettings.warnings(schema, values, members.members()));
+            }
             mistakes.sort(Mistake.IN_READING_ORDER);
             Map<String, String> origins = new TreeMap<>();
             sources.values.forEach((key, value) -> origins.put(key, value.origin()));

@@ -23,7 +23,7 @@ public final class ConfigReference {
 
             A config is a TOML file, in which `log.level` is the key `level` in the table `[log]`. \
             Its variable, `QUORATE_LOG_LEVEL`, overrides the file; `--set key=value` \
-            overrides both. Settings of parts that are not chosen have no effect. \
+            overrides both. Settings of parts that are not chosen have no effect, and cause a warning. \
             `quorate config check FILE` finds mistakes, and `quorate config keys PREFIX` shows \
             single settings.
 

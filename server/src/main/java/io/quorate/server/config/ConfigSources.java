@@ -42,6 +42,9 @@ final class ConfigSources {
     /** How the file numbers the members. */
     Numbers numbers = Numbers.OWN;
 
+    /** The name of the file that was read; null without a file. */
+    private @Nullable String fileName;
+
     private final ConfigSchema schema;
     private final String protocol;
 
@@ -56,6 +59,7 @@ final class ConfigSources {
     }
 
     void readFile(Path file) {
+        fileName = String.valueOf(file.getFileName());
         TomlParseResult toml;
         try {
             SavedToml saved = SavedToml.read(file);
@@ -175,6 +179,12 @@ final class ConfigSources {
     }
 
     void readEnvironment(Map<String, String> environment) {
+        String named = environment.getOrDefault(OtherVariables.CONFIG, "");
+        if (!named.isEmpty() && (fileName == null || !named.endsWith(fileName))) {
+            warnings.add(
+                    OtherVariables.CONFIG
+                            + " has no effect: name the file with --config or CONFIG_PATH");
+        }
         Map<String, String> keys = new TreeMap<>();
         schema.settings().keySet().forEach(key -> keys.put(ConfigSchema.environmentName(key), key));
         new TreeMap<>(environment)
@@ -235,6 +245,13 @@ final class ConfigSources {
     private void put(String given, ConfigValue value) {
         String key = aliases.key(given);
         String text = aliases.value(key, value.text());
-        values.put(key, new ConfigValue(text, value.origin(), value.isInFile()));
+        ConfigValue before =
+                values.put(key, new ConfigValue(text, value.origin(), value.isInFile()));
+        if (before != null
+                && before.isInFile()
+                && value.isInFile()
+                && !before.text().equals(text)) {
+            warnings.add(Translation.overridden(key, before.origin(), value.origin()));
+        }
     }
 }

@@ -12,7 +12,10 @@ final class OtherVariables {
 
     private static final String PREFIX = "QUORATE_";
 
-    /** The variables that the command itself reads. */
+    /** Nothing reads it, but a script may keep the value of {@code --config} in it. */
+    static final String CONFIG = "QUORATE_CONFIG";
+
+    /** The variables of the command itself, and of scripts that start it. */
     private static final Set<String> OF_THE_COMMAND =
             Set.of(
                     "QUORATE_PLUGINS",
@@ -20,7 +23,7 @@ final class OtherVariables {
                     "QUORATE_LIB",
                     "QUORATE_CLASSES",
                     "QUORATE_JAVA_OPTS",
-                    "QUORATE_CONFIG",
+                    CONFIG,
                     "QUORATE_HOME",
                     "QUORATE_ENDPOINTS",
                     "QUORATE_DIR",

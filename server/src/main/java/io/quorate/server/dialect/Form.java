@@ -57,6 +57,7 @@ public interface Form {
                 List.of(new NumberedReplicas(), new ReplicaEndpoints(), new InitialMembers())) {
             if (form.matches(keys)) {
                 Translation translation = new Translation();
+                keys.overridden().forEach(translation::remark);
                 SharedKeys.read(keys, translation);
                 form.read(keys, translation);
                 translation.serveOver(protocol);

@@ -1,5 +1,6 @@
 package io.quorate.server.dialect;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,6 +20,7 @@ import org.tomlj.TomlTable;
 final class GivenKeys {
 
     private final Map<String, Given> left = new LinkedHashMap<>();
+    private final List<String> overridden = new ArrayList<>();
 
     /**
      * @param place formats a position in the file as {@code file:line:column}
@@ -65,7 +67,13 @@ final class GivenKeys {
     void rename(String name, String other) {
         for (String key : List.copyOf(left.keySet())) {
             if (key.equals(name) || key.startsWith(name + ".")) {
-                take(key).ifPresent(v -> left.put(other + key.substring(name.length()), v));
+                String renamed = other + key.substring(name.length());
+                Given value = take(key).orElseThrow();
+                Given before = left.put(renamed, value);
+                if (before != null && !before.text().equals(value.text())) {
+                    overridden.add(
+                            Translation.overridden(renamed, before.origin(), value.origin()));
+                }
             }
         }
     }
@@ -82,6 +90,11 @@ final class GivenKeys {
             }
         }
         return numbers;
+    }
+
+    /** A warning for each value that {@link #rename} has replaced. */
+    List<String> overridden() {
+        return List.copyOf(overridden);
     }
 
     /** The keys that were not taken. */

@@ -77,9 +77,16 @@ final class SharedKeys {
                                         prefix + "heartbeat_interval",
                                         time.with(time.text() + "ms")));
         keys.take("consensus.election_timeout_ms")
-                .filter(time -> time.text().matches("\\d{1,9}"))
                 .ifPresent(
                         time -> {
+                            if (!time.text().matches("\\d{1,9}")) {
+                                into.remark(
+                                        time.origin()
+                                                + ": consensus.election_timeout_ms has no effect: write a whole number, not '"
+                                                + time.text()
+                                                + "'");
+                                return;
+                            }
                             Given least = time.with(time.text() + "ms");
                             if (engine.equals("paxos")) {
                                 into.set(prefix + "election_timeout", least);

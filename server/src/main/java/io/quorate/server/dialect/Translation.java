@@ -37,7 +37,17 @@ public final class Translation {
     Translation() {}
 
     void set(String key, Given value) {
-        values.put(key, value);
+        Given before = values.put(key, value);
+        if (before != null
+                && !before.origin().equals(value.origin())
+                && !before.text().equals(value.text())) {
+            remark(overridden(key, before.origin(), value.origin()));
+        }
+    }
+
+    /** The warning about two places in a file that give different values to one setting. */
+    public static String overridden(String setting, String ignored, String counts) {
+        return "%s has no effect, since %s sets %s too".formatted(ignored, counts, setting);
     }
 
     /** Adds a member: its keys are those of a table of {@code cluster.members}. */

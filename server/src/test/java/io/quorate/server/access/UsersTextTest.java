@@ -186,4 +186,19 @@ class UsersTextTest {
         assertThat(KvRole.NODE.includes(KvRole.WRITE)).isTrue();
         assertThat(KvRole.NODE.includes(KvRole.ADMIN)).isFalse();
     }
+
+    @Test
+    void linesThatDoNotDoWhatTheySayAreReported() {
+        String token = " token sha256:" + "ab".repeat(32);
+        assertThat(UsersText.warnings("a admin" + token + "\n# a b token c\nb read subject CN=b"))
+                .isEmpty();
+        assertThat(UsersText.warnings("a admin" + token + "\na read" + token))
+                .singleElement()
+                .asString()
+                .startsWith("line 2 repeats the token of line 1");
+        assertThat(
+                        UsersText.warnings(
+                                "b read subject CN=b until 2030-01-01\nc read subject CN=c # backup"))
+                .hasSize(2);
+    }
 }

@@ -70,7 +70,8 @@ class ConfigAliasesTest {
             thread.setContextClassLoader(withPlugin);
             Config config = read();
             assertThat(config.text("consensus.transport")).isEqualTo("tcp");
-            assertThat(config.warnings()).isEmpty();
+            assertThat(config.warnings())
+                    .containsExactly("consensus.transport has no effect on a standalone node");
         } finally {
             thread.setContextClassLoader(usual);
         }
