@@ -132,6 +132,40 @@ class LauncherTest {
                 .doesNotContain("BytecodeVerification", "-Xverify", "-Xbootclasspath");
     }
 
+    /** The options with which a client runs on one Java, after another has made the archive. */
+    private String optionsOf(String shell, String version, String versionOfArchive)
+            throws IOException, InterruptedException {
+        Path home = directory.resolve("jdk " + version);
+        Files.createDirectories(home.resolve("bin"));
+        program("jdk " + version + "/bin/java", "printf '<%s>' \"$@\"");
+        Files.writeString(home.resolve("release"), "JAVA_VERSION=\"" + version + "\"\n");
+        Files.deleteIfExists(directory.resolve("java"));
+        Files.createSymbolicLink(directory.resolve("java"), home.resolve("bin/java"));
+        Path archive = Files.writeString(directory.resolve("classes.jsa"), "classes");
+        Files.writeString(
+                directory.resolve("classes.jsa.release"),
+                "JAVA_VERSION=\"" + versionOfArchive + "\"\n");
+        List<String> command = new ArrayList<>(List.of(shell.split(" ", -1)));
+        command.addAll(
+                List.of(Quorate.root().resolve("distribution/src/bin/quorate").toString(), "kv"));
+        return run(command, Map.of("QUORATE_CLASSES", archive.toString()));
+    }
+
+    @ParameterizedTest
+    @MethodSource("shells")
+    void theClassArchiveIsUsedOnlyByTheJavaThatMadeIt(String shell)
+            throws IOException, InterruptedException {
+        assertThat(optionsOf(shell, "17.0.15", "17.0.15")).contains("SharedArchiveFile");
+        assertThat(optionsOf(shell, "17.0.16", "17.0.15")).doesNotContain("SharedArchiveFile");
+        assertThat(optionsOf(shell, "25", "17.0.15")).doesNotContain("SharedArchiveFile");
+    }
+
+    @Test
+    void clientsGetNativeAccessWhereJavaWouldWarn() throws IOException, InterruptedException {
+        assertThat(optionsOf("sh", "25.0.3", "25.0.3")).contains("--enable-native-access");
+        assertThat(optionsOf("sh", "21.0.10", "21.0.10")).doesNotContain("--enable-native-access");
+    }
+
     @Test
     void aPluginThatIsMissingIsNamed() throws IOException, InterruptedException {
         program("java", "echo started");

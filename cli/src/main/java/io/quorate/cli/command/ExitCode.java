@@ -34,7 +34,7 @@ public final class ExitCode {
                     "done",
                     "not found, or failed",
                     "wrong usage or config",
-                    "conflict: data that a transaction read has been written since",
+                    "conflict: data that a transaction read has been written since; of a node: Java has run out of memory, start it again",
                     "the node has stopped by itself: start it again",
                     "the node cannot continue until you follow the advice in its message",
                     "no answer: the cluster was not reached, has no leader, or took too long; nothing"
