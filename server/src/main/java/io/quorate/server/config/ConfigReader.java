@@ -145,7 +145,7 @@ public final class ConfigReader {
             } else {
                 checkLimits();
                 checkReplicated();
-                members.checkVoters(origin(ConfigSchema.MODE), warnings);
+                members.checkVoters(origin(ConfigSchema.MODE), this::hasData, warnings);
             }
             for (Part part : standalone ? List.of(Part.STORE) : List.of(Part.values())) {
                 part.providers()
@@ -166,6 +166,12 @@ public final class ConfigReader {
                     warnings,
                     sources.numbers,
                     legacyFolders);
+        }
+
+        private boolean hasData() {
+            return !legacyFolders.isEmpty()
+                    || (areValid(ConfigSchema.DATA_DIR)
+                            && !NodeFolder.allIn(Path.of(text(ConfigSchema.DATA_DIR))).isEmpty());
         }
 
         /** Lets a provider check its settings against each other, if each is valid by itself. */

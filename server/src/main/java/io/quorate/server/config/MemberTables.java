@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -180,14 +181,21 @@ final class MemberTables {
         mistakes.add(new Mistake(origin, PREFIX + name, problem));
     }
 
-    /** Checks all members together, unless one of them could not be read. */
-    void checkVoters(String modeOrigin, List<String> warnings) {
+    /**
+     * Checks all members together, unless one of them could not be read.
+     *
+     * @param hasData whether a node of this config has files, so that the cluster exists
+     */
+    void checkVoters(String modeOrigin, BooleanSupplier hasData, List<String> warnings) {
         if (!complete) {
             return;
         }
         long voters = members.stream().filter(Config.MemberConfig::votes).count();
         if (voters == 0) {
             checkAbsent(modeOrigin);
+        } else if (voters == 2 && (members.size() > 2 || hasData.getAsBoolean())) {
+            // A cluster passes through two voters when it grows or shrinks, or replaces a node.
+            warnings.add("there are two voters: the loss of either stops both");
         } else if (voters == 2) {
             mistakes.add(
                     new Mistake(
