@@ -43,7 +43,7 @@ public final class SameJava {
     }
 
     /** Whether a child inherits an option. Two JVMs cannot share one that names a file or port. */
-    static boolean isInherited(String option) {
+    public static boolean isInherited(String option) {
         return INHERITED.matcher(option).lookingAt() && !EXCLUSIVE.matcher(option).find();
     }
 }
