@@ -22,6 +22,7 @@ public final class KvClientException extends RuntimeException {
 
     private final String code;
     private final boolean unanswered;
+    private final boolean recorded;
 
     public KvClientException(String code, String message) {
         this(code, message, false);
@@ -33,14 +34,22 @@ public final class KvClientException extends RuntimeException {
      * @param unanswered the value of {@link #isUnanswered}
      */
     public KvClientException(String code, String message, boolean unanswered) {
+        this(code, message, unanswered, false);
+    }
+
+    private KvClientException(String code, String message, boolean unanswered, boolean recorded) {
         super(message);
+        this.recorded = recorded;
         this.code = code;
         this.unanswered = unanswered;
     }
 
     static KvClientException of(KvFailure failure) {
         return new KvClientException(
-                failure.detail().getCode(), failure.detail().getMessage(), !failure.isAnswer());
+                failure.detail().getCode(),
+                failure.detail().getMessage(),
+                !failure.isAnswer(),
+                failure.detail().getRecorded());
     }
 
     /** Whether no node answered at all, as opposed to a node refusing the call. */
@@ -73,11 +82,13 @@ public final class KvClientException extends RuntimeException {
 
     /**
      * Whether this error proves that no attempt of a write took effect. Only errors from applying
-     * the write do. A limit does not: it is checked before the write is proposed, and may differ
-     * between nodes.
+     * the write do. A limit that is checked before the write is proposed does not, since it may
+     * differ between nodes. Older nodes do not mark recorded errors, so some codes count by
+     * themselves.
      */
     boolean provesOutcome() {
-        return isConflict()
+        return recorded
+                || isConflict()
                 || code.equals(KvErrorCode.INVALID_CF)
                 || code.equals(KvErrorCode.VERSION_AHEAD);
     }

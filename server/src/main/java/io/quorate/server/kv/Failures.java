@@ -93,7 +93,9 @@ public final class Failures {
 
     private ErrorDetail detail(Throwable cause) {
         if (cause instanceof KvException invalid) {
-            return detail(invalid.error().code(), invalid.error().message());
+            return detail(invalid.error().code(), invalid.error().message()).toBuilder()
+                    .setRecorded(invalid.isRecorded())
+                    .build();
         }
         if (cause instanceof ProgramMissingException) {
             return detail(KvErrorCode.PROGRAM_MISSING, String.valueOf(cause.getMessage()));

@@ -11,6 +11,19 @@ final class Outcomes {
 
     private Outcomes() {}
 
+    /**
+     * Passes on the outcome of a command in a session, but throws an error that the session has
+     * recorded.
+     */
+    static KvOutcome inSession(KvOutcome outcome) {
+        if (outcome instanceof KvOutcome.Rejected rejected
+                && !(rejected.error() instanceof KvError.SessionExpired)
+                && !(rejected.error() instanceof KvError.BadSequence)) {
+            throw new KvException(rejected.error(), true);
+        }
+        return outcome;
+    }
+
     static Long version(KvOutcome outcome) {
         return outcome instanceof KvOutcome.Done done ? done.version() : reply(outcome).version();
     }

@@ -146,7 +146,13 @@ public final class ReplicatedDatabase implements KvDatabase {
         } catch (KvException e) {
             return CompletableFuture.failedStage(e);
         }
-        return engine.propose(encoded).thenApply(result -> answer.apply(outcome(result)));
+        return engine.propose(encoded)
+                .thenApply(
+                        result -> {
+                            KvOutcome outcome = outcome(result);
+                            return answer.apply(
+                                    session.isPresent() ? Outcomes.inSession(outcome) : outcome);
+                        });
     }
 
     @Override

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * response, its leader may be hanging, so a hedged attempt is started beside it; the first reply
  * counts.
  *
- * <p>A write fails with an unknown outcome unless every attempt was refused.
+ * <p>A write fails with an unknown outcome unless every attempt was refused, or the session has
+ * recorded the refusal.
  */
 final class HedgedCall<A> {
 
@@ -98,6 +99,7 @@ final class HedgedCall<A> {
         if (loop.ticker().nanoTime() - deadlineNanos >= 0) {
             fail(
                     lastFailure.toBuilder()
+                            .setOutcomeUnknown(isOutcomeUnknown())
                             .setMessage(
                                     "gave up after "
                                             + TIMEOUT.toSeconds()
@@ -129,10 +131,15 @@ final class HedgedCall<A> {
     private void onFailure(ErrorDetail why) {
         lastFailure = why;
         anyUnknown |= why.getOutcomeUnknown() || why.getCode().equals(KvErrorCode.INTERNAL);
-        if (isTransient(why)) {
+        if (why.getRecorded()) {
+            fail(why.toBuilder());
+        } else if (isTransient(why)) {
             attemptAfter(BACKOFF.delayMillis(++failedAttempts));
         } else if (!isOutcomeUnknown()) {
             fail(why.toBuilder());
+        } else if (unanswered == 0 && why.getCode().startsWith(KvErrorCode.INVALID)) {
+            // No further attempt can settle the outcome, and other writes are waiting.
+            fail(why.toBuilder().setOutcomeUnknown(true));
         } else if (!anyUnknown) {
             // Waits for the attempts in flight. Starting more would only keep the outcome unknown
             // for longer.
@@ -147,7 +154,6 @@ final class HedgedCall<A> {
 
     private void fail(ErrorDetail.Builder why) {
         timer.cancel(false);
-        outcome.completeExceptionally(
-                KvFailure.answer(why.setOutcomeUnknown(isOutcomeUnknown()).build()));
+        outcome.completeExceptionally(KvFailure.answer(why.build()));
     }
 }
