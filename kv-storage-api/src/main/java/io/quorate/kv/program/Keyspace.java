@@ -8,7 +8,7 @@ import java.util.function.Predicate;
  * Ordered keys with values and deadlines. A key is gone once the group's time reaches its deadline.
  *
  * <p>A write throws a {@link io.quorate.kv.KvException} if the program runs as a query, or if the
- * write exceeds a limit.
+ * write exceeds a limit. Every method throws it if the run exceeds the limit of its {@link Work}.
  */
 public interface Keyspace {
 

@@ -9,7 +9,7 @@ import java.util.List;
  *
  * <p>Its changes and its reply must depend on its arguments and its context alone: no clock,
  * randomness, I/O or mutable field. Several threads may run it at the same time. No other command
- * is applied during a call, so calls must be short.
+ * is applied during a call, so a call fails if it exceeds the limit of its {@link Work}.
  */
 public interface KvProgram {
 
@@ -24,6 +24,22 @@ public interface KvProgram {
      */
     default int version() {
         return 1;
+    }
+
+    /**
+     * The earlier versions of this program that it brings along, so that only the newest one has to
+     * be registered.
+     */
+    default List<KvProgram> earlierVersions() {
+        return List.of();
+    }
+
+    /**
+     * Whether earlier releases of the server cannot run this version. Then it does not begin while
+     * a member has set {@code kv.allow_downgrade}, and calls run an earlier version.
+     */
+    default boolean preventsDowngrade() {
+        return false;
     }
 
     /**

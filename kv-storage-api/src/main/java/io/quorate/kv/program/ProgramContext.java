@@ -64,4 +64,18 @@ public interface ProgramContext {
      * @throws io.quorate.kv.KvException if there is none of this name
      */
     Keyspace columnFamily(String name);
+
+    /** The work of this run, with its limit. */
+    default Work work() {
+        return new Work();
+    }
+
+    /**
+     * Discards all changes that this run has made so far. A program that catches a {@link
+     * io.quorate.kv.KvException} can then still reply. The work stays charged. Do not call this
+     * from the visitor of a scan.
+     */
+    default void discardChanges() {
+        throw new UnsupportedOperationException("this context cannot discard changes");
+    }
 }

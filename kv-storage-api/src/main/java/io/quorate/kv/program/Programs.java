@@ -18,11 +18,20 @@ public final class Programs {
     /** The name under which nodes announce the format of the state. No program may have it. */
     public static final String RESERVED_NAME = "state-format";
 
+    /**
+     * The name under which nodes announce that they limit the {@link Work} of calls. No program may
+     * have it.
+     */
+    public static final String LIMITED_CALL = "limited-call";
+
     private final Map<ProgramId, KvProgram> programs = new LinkedHashMap<>();
 
     private Programs(Iterable<? extends KvProgram> found) {
         add(new TimeToLive());
-        found.forEach(this::add);
+        for (KvProgram program : found) {
+            add(program);
+            program.earlierVersions().forEach(this::add);
+        }
     }
 
     /**
@@ -57,9 +66,9 @@ public final class Programs {
         } catch (KvException e) {
             throw new IllegalArgumentException(type + ": " + e.getMessage(), e);
         }
-        if (id.name().equals(RESERVED_NAME)) {
+        if (id.name().equals(RESERVED_NAME) || id.name().equals(LIMITED_CALL)) {
             throw new IllegalArgumentException(
-                    type + ": the name '" + RESERVED_NAME + "' is reserved; choose another");
+                    type + ": the name '" + id.name() + "' is reserved; choose another");
         }
         KvProgram other = programs.putIfAbsent(id, program);
         if (other != null) {

@@ -96,7 +96,7 @@ final class Changes {
                                             StateRecords.scan(view, range, false, stored);
                                             return range;
                                         }),
-                        visitor);
+                        (key, value) -> value.isEmpty() || visitor.entry(key, value.get()));
     }
 
     /** Sets or removes a key in a client column family or in a table. */

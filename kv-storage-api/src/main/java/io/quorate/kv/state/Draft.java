@@ -25,12 +25,16 @@ final class Draft {
     private final StateReader below;
     private final boolean writable;
     private final Map<String, Overlay> families = new LinkedHashMap<>();
+    private final Charges charges;
+    private @Nullable ScanCache scans;
     private long changedBytes;
+    private boolean wasDiscarded;
     private @Nullable RuntimeException storeFailure;
 
     private Draft(StateReader below, boolean writable) {
         this.below = below;
         this.writable = writable;
+        this.charges = new Charges(!writable);
     }
 
     static Draft ofCommand(StateReader below) {
@@ -50,22 +54,35 @@ final class Draft {
         return below.incarnation(family);
     }
 
+    Charges charges() {
+        return charges;
+    }
+
     Optional<Bytes> get(String family, Bytes key) {
+        charges.lookUp(key);
+        return overlay(family).get(key, () -> getBelow(family, key));
+    }
+
+    private Optional<Bytes> getBelow(String family, Bytes key) {
+        Optional<Bytes> value;
         try {
-            return overlay(family).get(key, () -> below.get(family, key));
+            value = below.get(family, key);
         } catch (RuntimeException e) {
             storeFailure = e;
             throw e;
         }
+        charges.read(sizeOf(value));
+        return value;
     }
 
     void forEach(KeyRange range, Changes.Visitor visitor) {
+        charges.beginScan();
         // An exception of the visitor must not count as a failure of the store.
         List<RuntimeException> thrown = new ArrayList<>();
-        Changes.Visitor catching =
+        Overlay.Visitor catching =
                 (key, value) -> {
                     try {
-                        return visitor.entry(key, value);
+                        return visit(key, value, visitor);
                     } catch (RuntimeException e) {
                         thrown.add(e);
                         return false;
@@ -73,7 +90,7 @@ final class Draft {
                 };
         try {
             overlay(range.columnFamily())
-                    .forEach(range, stored -> below.forEach(range, stored), catching);
+                    .forEach(range, stored -> forEachBelow(range, stored), catching);
         } catch (RuntimeException e) {
             storeFailure = e;
             throw e;
@@ -81,6 +98,29 @@ final class Draft {
         if (!thrown.isEmpty()) {
             throw thrown.get(0);
         }
+    }
+
+    private boolean visit(Bytes key, Optional<Bytes> value, Changes.Visitor visitor) {
+        charges.scanned(key, sizeOf(value));
+        if (value.isEmpty()) {
+            charges.skipped();
+            return true;
+        }
+        return visitor.entry(key, value.get());
+    }
+
+    private void forEachBelow(KeyRange range, Changes.Visitor visitor) {
+        if (scans == null) {
+            scans = new ScanCache(below::forEach);
+        }
+        scans.forEach(
+                range,
+                row ->
+                        visitor.entry(
+                                row.key(),
+                                row.value()
+                                        .or(() -> below.get(range.columnFamily(), row.key()))
+                                        .orElseThrow()));
     }
 
     /**
@@ -102,6 +142,7 @@ final class Draft {
     }
 
     private void set(String family, Bytes key, Optional<Bytes> value) {
+        charges.write(key, sizeOf(value));
         Map<Bytes, Optional<Bytes>> values = overlay(family).values();
         if (!ColumnFamilies.isHidden(family) && !values.containsKey(key)) {
             changedBytes += sizeOf(get(family, key));
@@ -118,7 +159,20 @@ final class Draft {
 
     /** Removes all keys of a table. */
     void clear(String table) {
+        charges.resetTable(table);
         families.put(table, new Overlay(true));
+    }
+
+    /** Discards all changes. */
+    void discard() {
+        families.clear();
+        changedBytes = 0;
+        wasDiscarded = true;
+        charges.changesDiscarded();
+    }
+
+    boolean wasDiscarded() {
+        return wasDiscarded;
     }
 
     /** The size of the changes, including the before-images that they cause. */

@@ -46,12 +46,18 @@ final class Overlay {
         return fresh ? Optional.empty() : stored.get();
     }
 
+    /** Receives keys in their order. */
+    interface Visitor {
+        /** Receives a key, without a value if it is removed, and returns whether to continue. */
+        boolean entry(Bytes key, Optional<Bytes> value);
+    }
+
     /**
-     * Visits the entries of a range. The visitor may make changes meanwhile.
+     * Visits the entries of a range, and its removed keys. The visitor may make changes meanwhile.
      *
      * @param stored visits the stored entries of the same range
      */
-    void forEach(KeyRange range, Consumer<Changes.Visitor> stored, Changes.Visitor visitor) {
+    void forEach(KeyRange range, Consumer<Changes.Visitor> stored, Visitor visitor) {
         TreeMap<Bytes, Optional<Bytes>> ordered =
                 values instanceof TreeMap<Bytes, Optional<Bytes>> already
                         ? already
@@ -67,14 +73,14 @@ final class Overlay {
     /** Merges the stored entries that it receives with the changes, and emits them in key order. */
     private static final class Merge implements Changes.Visitor {
         private final TreeMap<Bytes, Optional<Bytes>> changes;
-        private final Changes.Visitor visitor;
+        private final Visitor visitor;
 
         /** The smallest key that was not visited. */
         private Bytes next;
 
         private boolean continues = true;
 
-        Merge(TreeMap<Bytes, Optional<Bytes>> changes, Bytes first, Changes.Visitor visitor) {
+        Merge(TreeMap<Bytes, Optional<Bytes>> changes, Bytes first, Visitor visitor) {
             this.changes = changes;
             this.next = first;
             this.visitor = visitor;
@@ -102,7 +108,7 @@ final class Overlay {
 
         private void visit(Bytes key, Optional<Bytes> value) {
             next = KeyRange.after(key);
-            continues = value.isEmpty() || visitor.entry(key, value.get());
+            continues = visitor.entry(key, value);
         }
     }
 }

@@ -9,6 +9,7 @@ import io.quorate.kv.program.Keyspace;
 import io.quorate.kv.program.KvProgram;
 import io.quorate.kv.program.ProgramContext;
 import io.quorate.kv.program.ProgramTable;
+import io.quorate.kv.program.Work;
 import java.util.List;
 import java.util.Random;
 import java.util.regex.Pattern;
@@ -54,6 +55,7 @@ record ProgramRun(
     }
 
     private Bytes checked(Bytes reply) {
+        draft.charges().requireUninterrupted();
         if (reply.size() > REPLY_BYTES_MAX) {
             throw new KvException(
                     new KvError.TooLarge("a program's reply", reply.size(), REPLY_BYTES_MAX));
@@ -92,5 +94,15 @@ record ProgramRun(
                 draft.incarnation(name)
                         .orElseThrow(() -> new KvException(new KvError.UnknownColumnFamily(name)));
         return new FamilyKeys(name, StoredTable.ofDeadlines(draft, incarnation), clock, limits);
+    }
+
+    @Override
+    public Work work() {
+        return draft.charges().work();
+    }
+
+    @Override
+    public void discardChanges() {
+        draft.discard();
     }
 }

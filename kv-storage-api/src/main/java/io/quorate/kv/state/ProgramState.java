@@ -14,6 +14,7 @@ import io.quorate.kv.ProgramMissingException;
 import io.quorate.kv.program.Keyspace;
 import io.quorate.kv.program.KvProgram;
 import io.quorate.kv.program.Programs;
+import io.quorate.kv.program.Work;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -71,7 +72,7 @@ public final class ProgramState {
         return available;
     }
 
-    /** The programs that the group has called, by name. */
+    /** The programs that the group has called, by name. {@link LimitedCall#ID} counts as one. */
     public Map<String, ProgramUse> used() {
         return used;
     }
@@ -106,53 +107,67 @@ public final class ProgramState {
      * would make this replica diverge.
      */
     void requireAvailable(PositionedCommand command) {
-        if (command.command().action() instanceof KvCommand.Run run
-                && !run.program().equals(VersionedStore.UPGRADE)
-                && !available.all().containsKey(run.program())) {
-            awaited = run.program();
+        if (!(command.command().action() instanceof KvCommand.Run run)
+                || run.program().equals(VersionedStore.UPGRADE)) {
+            return;
+        }
+        ProgramId program = LimitedCall.callIn(run).map(KvCommand.Run::program).orElse(null);
+        if (program != null && !available.all().containsKey(program)) {
+            awaited = program;
             throw new ProgramMissingException(
                     "this node lacks "
-                            + run.program()
+                            + program
                             + ", which the command at position "
                             + command.position()
                             + " calls; install the program or upgrade this node");
         }
     }
 
-    KvOutcome run(long version, KvCommand.Run run, long groupMillis, Changes changes) {
+    KvOutcome run(long version, KvCommand.Run command, long groupMillis, Changes changes) {
+        KvCommand.Run run = LimitedCall.callIn(command).orElse(null);
+        if (run == null) {
+            return new KvOutcome.Rejected(new KvError.Invalid("the command names no program"));
+        }
         ProgramUse last = used.get(run.program().name());
         if (last != null && last.program().version() > run.program().version()) {
             return new KvOutcome.Rejected(
                     new KvError.Invalid("a newer version of the program is in use; call it again"));
         }
-        ProgramUse use = new ProgramUse(run.program(), run.members());
-        if (!use.equals(last)) {
-            record(use, changes);
-        }
+        record(new ProgramUse(run.program(), run.members()), changes);
         KvProgram program = Objects.requireNonNull(available.all().get(run.program()));
         Draft draft = transactions.draft(changes);
+        Work work = draft.charges().work();
+        if (command.program().equals(LimitedCall.ID)) {
+            record(new ProgramUse(LimitedCall.ID, run.members()), changes);
+            work.allow(Work.CALL_STEPS_MAX);
+        }
         RunClock clock = new RunClock(groupMillis, 0, timeOffsetMillis);
         KvOutcome outcome =
                 new ProgramRun(program, draft, clock, version, run.limits(), random(version))
                         .outcome(run.arguments());
-        transactions.write(
-                version,
-                outcome instanceof KvOutcome.Replied ? draft : onlyExpiry(clock, changes),
-                changes);
+        if (outcome instanceof KvOutcome.Rejected) {
+            draft.discard();
+        }
+        if (draft.wasDiscarded()) {
+            work.allow(Long.MAX_VALUE);
+            deleteExpired(draft, clock);
+        }
+        transactions.write(version, draft, changes);
         return outcome;
     }
 
     /**
-     * The changes that remain of a failed call: only the deletions of the expired keys that it
-     * encountered. Its error may reveal that such a key is gone, so the key must stay gone.
+     * Deletes again the expired keys that a call encountered before its changes were discarded. Its
+     * outcome may reveal that such a key is gone, so the key must stay gone.
      */
-    private Draft onlyExpiry(RunClock clock, Changes changes) {
-        Draft draft = transactions.draft(changes);
+    private static void deleteExpired(Draft draft, RunClock clock) {
         for (WriteSet.QualifiedKey place : clock.expired()) {
-            draft.delete(place.columnFamily(), place.key());
-            deadlinesOf(draft, place.columnFamily()).orElseThrow().delete(place.key());
+            StoredTable deadlines = deadlinesOf(draft, place.columnFamily()).orElseThrow();
+            if (clock.hasPassed(deadlines.deadline(place.key()))) {
+                draft.delete(place.columnFamily(), place.key());
+                deadlines.delete(place.key());
+            }
         }
-        return draft;
     }
 
     /**
@@ -165,6 +180,9 @@ public final class ProgramState {
     }
 
     private void record(ProgramUse use, Changes changes) {
+        if (use.equals(used.get(use.program().name()))) {
+            return;
+        }
         Map<String, ProgramUse> all = new HashMap<>(used);
         all.put(use.program().name(), use);
         used = Map.copyOf(all);

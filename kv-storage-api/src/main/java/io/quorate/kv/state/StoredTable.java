@@ -88,10 +88,14 @@ record StoredTable(Draft draft, String family) {
         if (newDeadline != Keyspace.NEVER) {
             draft.put(family, byDeadline(newDeadline, key), Bytes.EMPTY);
         }
+        Optional<Bytes> summary = draft.get(family, TableSummary.KEY);
+        if (summary.isEmpty()) {
+            draft.charges().resetTable(family);
+        }
         draft.put(
                 family,
                 TableSummary.KEY,
-                summary().changed(addedKeys, oldDeadline, newDeadline).encode());
+                TableSummary.decode(summary).changed(addedKeys, oldDeadline, newDeadline).encode());
     }
 
     private static Bytes byDeadline(long deadline, Bytes key) {

@@ -29,17 +29,36 @@ record TableKeys(StoredTable table, RunClock clock) implements ProgramTable {
         } else {
             table.put(key, value, deadlineMillis);
         }
+        checkLimitedRun();
+    }
+
+    /**
+     * A run with a limit fails at the write that is too much, so that it can tell which one it was.
+     */
+    private void checkLimitedRun() {
+        if (table.draft().charges().work().isLimited()) {
+            table.draft().requireCapacity();
+        }
     }
 
     @Override
     public void delete(Bytes key) {
         table.draft().requireCapacity();
         table.delete(key);
+        checkLimitedRun();
     }
 
     @Override
     public void scan(Bytes first, Predicate<Item> visitor) {
-        table.scan(first, item -> !show(item) || visitor.test(item));
+        table.scan(
+                first,
+                item -> {
+                    if (show(item)) {
+                        return visitor.test(item);
+                    }
+                    table.draft().charges().skipped();
+                    return true;
+                });
     }
 
     @Override

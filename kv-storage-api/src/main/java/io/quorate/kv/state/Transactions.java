@@ -23,6 +23,9 @@ import java.util.function.Consumer;
  */
 final class Transactions {
 
+    /** Up to this number of reads, checking their overlaps again is cheaper than tracking them. */
+    private static final int FEW_READS = 8;
+
     private final VersionHistory history;
     private final Tables tables;
 
@@ -248,8 +251,12 @@ final class Transactions {
         if (readVersion < history.oldest()) {
             return Optional.of(new KvError.VersionTooOld(readVersion, history.oldest()));
         }
+        RangeSet checked = transaction.reads().size() > FEW_READS ? new RangeSet() : null;
         for (KeyRange range : transaction.reads()) {
-            long newest = history.newestIn(range, readVersion);
+            long newest =
+                    checked == null
+                            ? history.newestIn(range, readVersion)
+                            : newestInUnchecked(range, readVersion, checked);
             Invariant.check(
                     newest < version,
                     "the transaction of version %d sees a write of version %d",
@@ -260,5 +267,24 @@ final class Transactions {
             }
         }
         return Optional.empty();
+    }
+
+    /**
+     * As {@link VersionHistory#newestIn}, but leaves out the ranges that were checked already. They
+     * have no conflict, so the result is the same, and many reads of one range cost no more than
+     * one.
+     */
+    private long newestInUnchecked(KeyRange range, long readVersion, RangeSet checked) {
+        long newest = 0;
+        KeyRange rest = range;
+        while (!rest.isEmpty()) {
+            RangeSet.Piece piece = checked.firstPiece(rest);
+            if (!piece.isInside()) {
+                newest = Math.max(newest, history.newestIn(piece.range(), readVersion));
+            }
+            rest = piece.rest();
+        }
+        checked.add(range);
+        return newest;
     }
 }

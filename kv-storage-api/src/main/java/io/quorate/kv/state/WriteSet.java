@@ -7,10 +7,13 @@ import io.quorate.kv.KvLimits;
 import io.quorate.kv.Mutation;
 import io.quorate.kv.Transaction;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The write set of a transaction: keys with their new values, and additional ranges that count as
@@ -18,13 +21,38 @@ import java.util.Optional;
  */
 final class WriteSet implements Mutation.Handler<WriteSet> {
 
-    /** A key in its column family. */
-    record QualifiedKey(String columnFamily, Bytes key) {}
+    /**
+     * A key in its column family. Its order also keeps hash maps fast if clients choose keys that
+     * collide.
+     */
+    record QualifiedKey(String columnFamily, Bytes key) implements Comparable<QualifiedKey> {
+
+        static QualifiedKey beginOf(KeyRange range) {
+            return new QualifiedKey(range.columnFamily(), range.begin());
+        }
+
+        boolean isIn(KeyRange range) {
+            return columnFamily.equals(range.columnFamily())
+                    && key.compareTo(range.begin()) >= 0
+                    && RangeSet.isBelow(key, range.end());
+        }
+
+        @Override
+        public int compareTo(QualifiedKey other) {
+            int byFamily = columnFamily.compareTo(other.columnFamily);
+            return byFamily != 0 ? byFamily : key.compareTo(other.key);
+        }
+    }
 
     private final long version;
     private final Changes changes;
     private final Map<QualifiedKey, Optional<Bytes>> values = new LinkedHashMap<>();
     private final List<KeyRange> ranges;
+
+    /** The keys that were set since a range delete last covered them; null until the first one. */
+    private @Nullable TreeSet<QualifiedKey> uncleared;
+
+    private @Nullable ScanCache stored;
 
     /** The index of the next mutation, for versionstamps. */
     private int order;
@@ -90,6 +118,9 @@ final class WriteSet implements Mutation.Handler<WriteSet> {
         QualifiedKey qualified =
                 new QualifiedKey(mutation.columnFamily(), mutation.keyAt(version, order));
         values.put(qualified, mutation.valueAt(version, order));
+        if (uncleared != null) {
+            uncleared.add(qualified);
+        }
         return this;
     }
 
@@ -97,22 +128,34 @@ final class WriteSet implements Mutation.Handler<WriteSet> {
     public WriteSet onDeleteRange(Mutation.DeleteRange delete) {
         KeyRange range = delete.range();
         ranges.add(range);
-        values.replaceAll((qualified, value) -> isIn(qualified, range) ? Optional.empty() : value);
-        changes.forEach(
+        clearOwnWrites(range);
+        if (stored == null) {
+            stored = new ScanCache(changes::forEach);
+        }
+        stored.forEach(
                 range,
-                (key, value) -> {
+                row -> {
                     clearedKeys++;
-                    clearedBytes += (long) key.size() + value.size();
-                    values.put(new QualifiedKey(range.columnFamily(), key), Optional.empty());
+                    clearedBytes += (long) row.key().size() + row.valueBytes();
+                    values.put(new QualifiedKey(range.columnFamily(), row.key()), Optional.empty());
                     return problem().isEmpty();
                 });
         return this;
     }
 
-    private static boolean isIn(QualifiedKey qualified, KeyRange range) {
-        return qualified.columnFamily().equals(range.columnFamily())
-                && qualified.key().compareTo(range.begin()) >= 0
-                && (range.end().isEmpty() || qualified.key().compareTo(range.end().get()) < 0);
+    private void clearOwnWrites(KeyRange range) {
+        if (uncleared == null) {
+            uncleared = new TreeSet<>(values.keySet());
+        }
+        Iterator<QualifiedKey> keys = uncleared.tailSet(QualifiedKey.beginOf(range)).iterator();
+        while (keys.hasNext()) {
+            QualifiedKey key = keys.next();
+            if (!key.isIn(range)) {
+                return;
+            }
+            values.put(key, Optional.empty());
+            keys.remove();
+        }
     }
 
     /** The error if the cleared ranges have more keys than a transaction may clear. */

@@ -64,6 +64,12 @@ final class ProgramRig implements KvProgram {
         return text(apply(command(ID, List.of())));
     }
 
+    /** As {@link #call}, with the limit of work. */
+    String callLimited(Function<ProgramContext, ?> program) {
+        body = program;
+        return text(apply(LimitedCall.of(command(ID, List.of()))));
+    }
+
     String change(Consumer<ProgramContext> program) {
         return call(
                 context -> {

@@ -3,6 +3,7 @@ package io.quorate.server.peer;
 import io.quorate.kv.ProgramId;
 import io.quorate.kv.program.KvProgram;
 import io.quorate.kv.program.Programs;
+import io.quorate.kv.state.LimitedCall;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.peer.v1.FeatureList;
@@ -13,7 +14,8 @@ import java.util.stream.Stream;
 
 /**
  * The features of one node. A feature changes the result of applying a command, so it may be used
- * only once every member has it: a version of a program, or the {@link VersionedStore#UPGRADE}.
+ * only once every member has it: a version of a program, the {@link LimitedCall}, or the {@link
+ * VersionedStore#UPGRADE}.
  *
  * @param jars for each feature, the name of the jar that provides it; empty if there is none
  */
@@ -31,6 +33,7 @@ public record Features(Map<ProgramId, String> jars) {
         programs.all().forEach((id, program) -> jars.put(id, jarOf(program)));
         if (agreesToUpgrade) {
             jars.put(VersionedStore.UPGRADE, "");
+            jars.put(LimitedCall.ID, "");
         }
         return new Features(jars);
     }
@@ -95,7 +98,8 @@ public record Features(Map<ProgramId, String> jars) {
 
     /** The programs that clients can call. */
     public Stream<ProgramId> programs() {
-        return jars.keySet().stream().filter(id -> !id.equals(VersionedStore.UPGRADE));
+        return jars.keySet().stream()
+                .filter(id -> !id.equals(VersionedStore.UPGRADE) && !id.equals(LimitedCall.ID));
     }
 
     public boolean has(ProgramId feature) {

@@ -4,7 +4,10 @@ import io.quorate.api.EngineStatus;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.kv.ProgramId;
+import io.quorate.kv.program.KvProgram;
+import io.quorate.kv.program.Programs;
 import io.quorate.kv.program.TimeToLive;
+import io.quorate.kv.state.LimitedCall;
 import io.quorate.kv.state.ProgramUse;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.server.peer.Features;
@@ -29,14 +32,16 @@ import java.util.stream.Collectors;
 @Singleton
 public final class MemberPrograms {
     private final PeerDirectory peers;
+    private final Programs own;
     private final Supplier<Map<String, ProgramUse>> used;
 
     @Inject
     public MemberPrograms(PeerDirectory peers, VersionedStore store) {
-        this(peers, store.programs()::used);
+        this(peers, store.programs().available(), store.programs()::used);
     }
 
-    MemberPrograms(PeerDirectory peers, Supplier<Map<String, ProgramUse>> used) {
+    MemberPrograms(PeerDirectory peers, Programs own, Supplier<Map<String, ProgramUse>> used) {
+        this.own = own;
         this.peers = peers;
         this.used = used;
     }
@@ -82,7 +87,22 @@ public final class MemberPrograms {
      * version has already been called.
      */
     Optional<ProgramId> common(String name, List<NodeId> members) {
-        return versions(name).stream().filter(id -> allHave(id, members)).findFirst();
+        return versions(name).stream()
+                .filter(id -> allHave(id, members) && mayRun(id, members))
+                .findFirst();
+    }
+
+    /**
+     * A version that prevents a downgrade does not begin while a member wants to keep one possible.
+     * Such a member does not announce the {@link LimitedCall}.
+     */
+    private boolean mayRun(ProgramId version, List<NodeId> members) {
+        KvProgram program = own.all().get(version);
+        ProgramUse last = used.get().get(version.name());
+        return program == null
+                || !program.preventsDowngrade()
+                || (last != null && last.program().equals(version))
+                || allHave(LimitedCall.ID, members);
     }
 
     /**
@@ -95,7 +115,7 @@ public final class MemberPrograms {
                 .filter(id -> id.name().equals(name))
                 .forEach(versions::add);
         ProgramUse last = used.get().get(name);
-        if (last != null) {
+        if (last != null && !last.program().equals(LimitedCall.ID)) {
             versions.add(last.program());
             versions.tailSet(last.program(), false).clear();
         }

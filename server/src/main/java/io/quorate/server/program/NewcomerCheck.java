@@ -7,6 +7,7 @@ import io.quorate.kv.ProgramId;
 import io.quorate.kv.ProgramMissingException;
 import io.quorate.kv.program.TimeToLive;
 import io.quorate.kv.protocol.KvMethod;
+import io.quorate.kv.state.LimitedCall;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.kv.v1.StatusRequest;
 import io.quorate.server.peer.Features;
@@ -89,7 +90,9 @@ public final class NewcomerCheck {
     }
 
     private void admit(NodeId member, Features features) {
-        if (store.isUpgraded() && !features.has(VersionedStore.UPGRADE)) {
+        boolean limitsCalls = store.programs().used().containsKey(LimitedCall.ID.name());
+        if ((store.isUpgraded() && !features.has(VersionedStore.UPGRADE))
+                || (limitsCalls && !features.has(LimitedCall.ID))) {
             throw new ProgramMissingException(
                     "node "
                             + member

@@ -9,6 +9,7 @@ import io.quorate.kv.KvLimits;
 import io.quorate.kv.ProgramCall;
 import io.quorate.kv.ProgramId;
 import io.quorate.kv.ProgramMissingException;
+import io.quorate.kv.state.LimitedCall;
 import io.quorate.server.clock.Clocks;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.thread.Scheduler;
@@ -22,7 +23,7 @@ import java.util.concurrent.CompletionStage;
 /**
  * Turns a client's call of a program into a command.
  *
- * <p>Invariant: a call is proposed only in a version that every member can apply.
+ * <p>Invariant: a call is proposed only in a version and a form that every member can apply.
  */
 @Singleton
 public final class ProgramCommands {
@@ -68,8 +69,9 @@ public final class ProgramCommands {
         List<NodeId> ids = MemberPrograms.idsOf(status);
         Optional<ProgramId> program = members.common(call.program(), ids);
         if (program.isPresent() && !clocks.awaitsComparison()) {
+            KvCommand.Run run = new KvCommand.Run(program.get(), call.arguments(), limits, ids);
             return CompletableFuture.completedFuture(
-                    new KvCommand.Run(program.get(), call.arguments(), limits, ids));
+                    members.allHave(LimitedCall.ID, ids) ? LimitedCall.of(run) : run);
         }
         boolean mayChange = program.isPresent() || !members.haveAllReported(ids);
         if (mayChange && scheduler.nanoTime() - startNanos < REPORT_TIMEOUT.toNanos()) {

@@ -17,6 +17,7 @@ import io.quorate.kv.client.KvClientException;
 import io.quorate.kv.program.KvProgram;
 import io.quorate.kv.program.ProgramContext;
 import io.quorate.kv.program.ProgramTable;
+import io.quorate.kv.program.Work;
 import io.quorate.kv.protocol.KvConnection;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvProtocol;
@@ -32,6 +33,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -48,7 +50,10 @@ class ProgramsTest {
 
     @TempDir Path directory = Path.of("");
 
-    /** Counts its calls. With an argument, the reply is padded with as many spaces. */
+    /**
+     * Counts its calls. With an argument, the reply is padded with as many spaces; a second one
+     * makes it do too much work.
+     */
     public static final class Count implements KvProgram {
         @Override
         public String name() {
@@ -59,6 +64,7 @@ class ProgramsTest {
         public Bytes run(ProgramContext context, List<Bytes> arguments) {
             ProgramTable calls = context.table("calls");
             calls.put(Bytes.utf8("at " + context.version()), Bytes.EMPTY);
+            context.work().charge(arguments.size() == 2 ? Work.CALL_STEPS_MAX : 0);
             int padding = arguments.isEmpty() ? 0 : Integer.parseInt(arguments.get(0).toUtf8());
             return Bytes.utf8(calls.size() + " ".repeat(padding));
         }
@@ -170,6 +176,49 @@ class ProgramsTest {
             assertThatThrownBy(() -> addStoppedNode(nodes)).hasMessageContaining("start it first");
             assertThat(errorOf(client, ProgramCall.of("cuont")))
                     .startsWith("there is no program 'cuont', only count");
+        }
+    }
+
+    @Test
+    void theWorkOfACallIsLimitedUnlessADowngradeIsAllowed() throws Exception {
+        ProgramCall heavy = ProgramCall.of("count", "0", "heavy");
+        try (TestNodes nodes =
+                        withProgram(
+                                () ->
+                                        TestNodes.replicated(
+                                                directory, 1, "kv.allow_downgrade=true"));
+                KvClient client = KvClient.create(KvClientConfig.of(List.of(nodes.address(1))))) {
+            assertThat(errorOf(client, heavy)).isEmpty();
+        }
+        try (TestNodes nodes =
+                        withProgram(
+                                () ->
+                                        TestNodes.standalone(
+                                                Files.createDirectory(directory.resolve("limited")),
+                                                "memory"));
+                KvClient client = KvClient.create(KvClientConfig.of(List.of(nodes.address(1))))) {
+            assertThat(errorOf(client, heavy)).startsWith("the call needs too much work");
+            assertThat(errorOf(client, ProgramCall.of("limited-call")))
+                    .startsWith("there is no program 'limited-call', only count, ttl;");
+        }
+    }
+
+    @Test
+    void aRefusalAfterALostReplyIsDefinite() throws Exception {
+        try (TestNodes nodes = withProgram(() -> TestNodes.standalone(directory, "memory"));
+                LosingRelay relay =
+                        new LosingRelay(nodes.address(1), WriteRequest::hasProgramCall);
+                KvClient client =
+                        KvClient.create(
+                                KvClientConfig.of(List.of(relay.address(), nodes.address(1))))) {
+            CompletableFuture<?> call = client.call(ProgramCall.of("count", "0", "heavy"));
+            await(relay.lost::isDone);
+            relay.die();
+
+            assertThatThrownBy(call::join)
+                    .cause()
+                    .isInstanceOf(KvClientException.class)
+                    .hasMessageStartingWith("the call needs too much work");
         }
     }
 

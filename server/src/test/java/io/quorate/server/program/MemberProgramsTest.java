@@ -2,9 +2,14 @@ package io.quorate.server.program;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.Bytes;
 import io.quorate.api.NodeId;
 import io.quorate.kv.ProgramId;
+import io.quorate.kv.program.KvProgram;
+import io.quorate.kv.program.ProgramContext;
+import io.quorate.kv.program.Programs;
 import io.quorate.kv.program.TimeToLive;
+import io.quorate.kv.state.LimitedCall;
 import io.quorate.kv.state.ProgramUse;
 import io.quorate.server.peer.PeerDirectory;
 import io.quorate.server.peer.TestPeers;
@@ -34,7 +39,7 @@ class MemberProgramsTest {
     void start(@TempDir Path folder) throws IOException {
         peers = new TestPeers(folder);
         directory = peers.start(1, 0, FIRST, SECOND).directory();
-        members = new MemberPrograms(directory, () -> used);
+        members = new MemberPrograms(directory, Programs.of(), () -> used);
     }
 
     @Test
@@ -83,5 +88,40 @@ class MemberProgramsTest {
         }
         assertThat(members.common("p", BOTH)).isEmpty();
         assertThat(members.problem("p", BOTH)).contains("upgrade it");
+    }
+
+    @Test
+    void aVersionThatPreventsADowngradeBeginsOnlyIfNoMemberWantsOne() {
+        directory = peers.start(1, 0, FIRST, SECOND, LimitedCall.ID).directory();
+        members = new MemberPrograms(directory, Programs.of(new Second()), () -> used);
+
+        directory.introduce(PEER, TestPeers.features(FIRST, SECOND, LimitedCall.ID));
+        assertThat(members.common("p", BOTH)).contains(SECOND);
+        directory.introduce(PEER, TestPeers.features(FIRST, SECOND));
+        assertThat(members.common("p", BOTH)).contains(FIRST);
+        used.put("p", new ProgramUse(SECOND, BOTH));
+        assertThat(members.common("p", BOTH)).contains(SECOND);
+    }
+
+    private static final class Second implements KvProgram {
+        @Override
+        public String name() {
+            return SECOND.name();
+        }
+
+        @Override
+        public int version() {
+            return SECOND.version();
+        }
+
+        @Override
+        public boolean preventsDowngrade() {
+            return true;
+        }
+
+        @Override
+        public Bytes run(ProgramContext context, List<Bytes> arguments) {
+            return Bytes.EMPTY;
+        }
     }
 }

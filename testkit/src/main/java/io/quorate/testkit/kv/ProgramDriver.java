@@ -15,6 +15,7 @@ import io.quorate.kv.ProgramCall;
 import io.quorate.kv.ProgramId;
 import io.quorate.kv.program.Programs;
 import io.quorate.kv.state.KeptWindow;
+import io.quorate.kv.state.LimitedCall;
 import io.quorate.kv.state.VersionedStore;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -51,7 +52,8 @@ public final class ProgramDriver {
                             + "' among "
                             + programs.all().keySet());
         }
-        return new KvCommand.Run(versions.get(0), call.arguments(), KvLimits.DEFAULT, List.of());
+        return LimitedCall.of(
+                new KvCommand.Run(versions.get(0), call.arguments(), KvLimits.DEFAULT, List.of()));
     }
 
     /**

@@ -1,0 +1,70 @@
+package io.quorate.kv.state;
+
+import io.quorate.api.Bytes;
+import io.quorate.kv.KvCommand;
+import io.quorate.kv.KvException;
+import io.quorate.kv.ProgramId;
+import io.quorate.kv.program.Programs;
+import io.quorate.kv.program.TimeToLive;
+import io.quorate.kv.program.Work;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The command for a call that fails once it exceeds {@link Work#CALL_STEPS_MAX}.
+ *
+ * <p>A plain {@link KvCommand.Run} has no such limit, so that old logs keep their outcomes. A
+ * limited call is a run of {@link #ID}, since released builds stop at a program that they lack, but
+ * skip an unknown kind of command. Its first argument names the program: the version in 8 bytes,
+ * and then the name. The arguments of that program follow.
+ */
+public final class LimitedCall {
+
+    /** The feature that all members must have before a limited call is proposed. */
+    public static final ProgramId ID = new ProgramId(Programs.LIMITED_CALL, 1);
+
+    private LimitedCall() {}
+
+    /** The limited form of a call. {@link TimeToLive} needs none, since it touches one key. */
+    public static KvCommand.Run of(KvCommand.Run run) {
+        ProgramId program = run.program();
+        if (program.equals(TimeToLive.ID)) {
+            return run;
+        }
+        List<Bytes> arguments = new ArrayList<>(1 + run.arguments().size());
+        arguments.add(Layout.number(program.version()).concat(Bytes.utf8(program.name())));
+        arguments.addAll(run.arguments());
+        return new KvCommand.Run(ID, arguments, run.limits(), run.members());
+    }
+
+    /** The call that a command makes, whether it is limited or not; empty if it is malformed. */
+    public static Optional<KvCommand.Run> callIn(KvCommand.Run run) {
+        if (!run.program().equals(ID)) {
+            return Optional.of(run);
+        }
+        List<Bytes> arguments = run.arguments();
+        return arguments.stream()
+                .findFirst()
+                .flatMap(LimitedCall::program)
+                .map(
+                        program ->
+                                new KvCommand.Run(
+                                        program,
+                                        arguments.subList(1, arguments.size()),
+                                        run.limits(),
+                                        run.members()));
+    }
+
+    private static Optional<ProgramId> program(Bytes encoded) {
+        if (encoded.size() < Long.BYTES) {
+            return Optional.empty();
+        }
+        String name = encoded.slice(Long.BYTES, encoded.size()).toUtf8();
+        try {
+            return Optional.of(new ProgramId(name, Math.toIntExact(Layout.number(encoded, 0))));
+        } catch (KvException | ArithmeticException malformed) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,124 @@
+package io.quorate.kv.state;
+
+import io.quorate.api.Bytes;
+import io.quorate.kv.KeyRange;
+import io.quorate.kv.state.WriteSet.QualifiedKey;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+
+/**
+ * Remembers the ranges that one command has scanned in the state below it, which does not change
+ * meanwhile. It affects no result.
+ *
+ * <p>A store passes over deleted keys until it compacts them. That work cannot be charged, since it
+ * differs between replicas. With this cache, a command that scans a range many times does it once.
+ */
+final class ScanCache {
+
+    private static final long BYTES_MAX = 8 << 20;
+    private static final int VALUE_BYTES_MAX = 1 << 10;
+
+    /** The approximate heap size of a row or range, excluding its bytes. */
+    private static final int OVERHEAD_BYTES = 160;
+
+    /**
+     * A stored key.
+     *
+     * @param value empty if the row comes from the cache, and its value is too large to keep
+     */
+    record Row(Bytes key, int valueBytes, Optional<Bytes> value) {}
+
+    /** Ranges with all their rows. */
+    private static final class Contents {
+        final RangeSet ranges = new RangeSet();
+        final TreeMap<QualifiedKey, Row> rows = new TreeMap<>();
+        long bytes;
+    }
+
+    private final BiConsumer<KeyRange, Changes.Visitor> source;
+
+    /** Replaced when it is full, so that a scan in progress can still use the old one. */
+    private Contents contents = new Contents();
+
+    ScanCache(BiConsumer<KeyRange, Changes.Visitor> source) {
+        this.source = source;
+    }
+
+    /**
+     * Visits the rows of a range in order, while the visitor returns true. The visitor may scan
+     * too.
+     */
+    void forEach(KeyRange range, Predicate<Row> visitor) {
+        KeyRange rest = range;
+        boolean continues = true;
+        while (continues && !rest.isEmpty()) {
+            RangeSet.Piece piece = contents.ranges.firstPiece(rest);
+            continues =
+                    piece.isInside()
+                            ? replay(contents, piece.range(), visitor)
+                            : new Reading(piece.range(), visitor).run();
+            rest = piece.rest();
+        }
+    }
+
+    private static boolean replay(Contents cached, KeyRange range, Predicate<Row> visitor) {
+        Map.Entry<QualifiedKey, Row> next = cached.rows.ceilingEntry(QualifiedKey.beginOf(range));
+        for (;
+                next != null && next.getKey().isIn(range);
+                next = cached.rows.higherEntry(next.getKey())) {
+            if (!visitor.test(next.getValue())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Reads a range from the source, and caches as much of it as the visitor takes. */
+    private final class Reading implements Changes.Visitor {
+        private final Contents target = contents;
+        private final KeyRange range;
+        private final Predicate<Row> visitor;
+        private Optional<Bytes> stoppedAt = Optional.empty();
+
+        Reading(KeyRange range, Predicate<Row> visitor) {
+            this.range = range;
+            this.visitor = visitor;
+        }
+
+        /** Returns whether the visitor wants more. */
+        boolean run() {
+            source.accept(range, this);
+            Optional<Bytes> end = stoppedAt.map(KeyRange::after).or(range::end);
+            if (reserve(range.begin().size() + end.map(Bytes::size).orElse(0))) {
+                target.ranges.add(new KeyRange(range.columnFamily(), range.begin(), end));
+            }
+            return stoppedAt.isEmpty();
+        }
+
+        @Override
+        public boolean entry(Bytes key, Bytes value) {
+            Row row = new Row(key, value.size(), Optional.of(value));
+            boolean isSmall = value.size() <= VALUE_BYTES_MAX;
+            if (reserve(key.size() + (isSmall ? value.size() : 0))) {
+                target.rows.put(
+                        new QualifiedKey(range.columnFamily(), key),
+                        isSmall ? row : new Row(key, value.size(), Optional.empty()));
+            }
+            if (!visitor.test(row)) {
+                stoppedAt = Optional.of(key);
+            }
+            return stoppedAt.isEmpty();
+        }
+
+        private boolean reserve(int bytes) {
+            target.bytes += OVERHEAD_BYTES + (long) bytes;
+            if (target == contents && target.bytes > BYTES_MAX) {
+                contents = new Contents();
+            }
+            return target == contents;
+        }
+    }
+}
