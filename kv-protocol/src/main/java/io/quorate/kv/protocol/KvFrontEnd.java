@@ -19,6 +19,9 @@ public interface KvFrontEnd extends AutoCloseable {
     /** Makes the protocol's health checks, if it has any, report that the node is not serving. */
     default void tellNotServing() {}
 
+    /** Makes the health checks report that the node is serving again. */
+    default void tellServing() {}
+
     /** Closes all connections at once, without waiting for calls. */
     void kill();
 

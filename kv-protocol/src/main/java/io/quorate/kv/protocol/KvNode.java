@@ -36,4 +36,9 @@ public interface KvNode {
      * increments it for calls that do not go through {@link KvAdmission}.
      */
     LongAdder calls();
+
+    /** Whether the node may advertise itself now. Cheap enough to call for each request. */
+    default ServingState servingState() {
+        return ServingState.SERVING;
+    }
 }

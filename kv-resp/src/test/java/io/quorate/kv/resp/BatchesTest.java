@@ -188,8 +188,10 @@ class BatchesTest {
         assertThat(node.store.appliedPosition()).isEqualTo(before + 2);
     }
 
-    @Test
-    void anOversizedReplyFailsAlone() {
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void anOversizedReplyFailsAlone(int version) {
+        node.version = version;
         client.ask("setrange big 1048575 x");
         client.send("incr a", "mget" + " big".repeat(9), "incr a");
         assertThat(other.ask("incr b", "incr b")).isEqualTo(":1 :2");

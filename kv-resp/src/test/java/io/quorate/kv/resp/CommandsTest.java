@@ -8,7 +8,6 @@ import io.quorate.kv.KvOutcome;
 import io.quorate.kv.resp.program.Unit;
 import io.quorate.kv.resp.wire.InlineRequest;
 import io.quorate.kv.resp.wire.Request;
-import io.quorate.kv.v1.MemberStatus;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -20,6 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CommandsTest {
 
@@ -28,8 +28,13 @@ class CommandsTest {
     private final TestFrontEnd.Peer client = frontEnd.connect();
     private final TestFrontEnd.Peer other = frontEnd.connect();
 
-    @Test
-    void answersAsRecordedAndKeepsItsStoredFormat() throws IOException {
+    @ParameterizedTest
+    @CsvSource({
+        "1, 676ac5fa3beab8f811f78e516c80a1aaf845db0193c7804ddad91d0aa98b4b3b",
+        "2, 8452400caad76aa6e2090964286626df77c1755ea938f4ec0ca29aaeecf71fdf"
+    })
+    void answersAsRecordedAndKeepsItsStoredFormat(int version, String digest) throws IOException {
+        node.version = version;
         for (String[] exchange : transcript()) {
             String reply =
                     client.ask(exchange[0])
@@ -44,7 +49,7 @@ class CommandsTest {
         }
         assertThat(node.store.digest().hash().toHex())
                 .as("another state needs a new version of the program")
-                .isEqualTo("676ac5fa3beab8f811f78e516c80a1aaf845db0193c7804ddad91d0aa98b4b3b");
+                .isEqualTo(digest);
     }
 
     private static List<String[]> transcript() throws IOException {
@@ -187,8 +192,10 @@ class CommandsTest {
         assertThat(pages).isGreaterThan(40);
     }
 
-    @Test
-    void aCommandBeyondALimitChangesNothing() {
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aCommandBeyondALimitChangesNothing(int version) {
+        node.version = version;
         assertThat(client.ask("mset a 1 " + "k".repeat(4_097) + " 2")).contains("kv.key_bytes_max");
         assertThat(client.ask("setrange big 1048575 x", "append big x"))
                 .startsWith(":1048576 -ERR")
@@ -205,21 +212,6 @@ class CommandsTest {
                 .startsWith("$-1 %7 ")
                 .contains("proto :3")
                 .endsWith(" _ %1 $4 save $0");
-    }
-
-    @Test
-    void namesTheLeaderOrElseItself() {
-        for (int id = 1; id <= 2; id++) {
-            node.status.addMembers(
-                    MemberStatus.newBuilder().setNode(id).setClientAddress("h:" + id));
-        }
-        node.status.setLeader(2);
-        assertThat(client.ask("cluster slots")).startsWith("*1 *4 :0 :16383 *3 $1 h :2 ");
-        assertThat(client.ask("cluster keyslot {foo}bar")).isEqualTo(":12182");
-        assertThat(client.ask("sentinel get-master-addr-by-name any")).isEqualTo("*2 $1 h $1 2");
-        node.status.setLeader(0);
-        assertThat(client.ask("sentinel get-master-addr-by-name any")).isEqualTo("*2 $1 h $1 1");
-        assertThat(client.ask("cluster info")).contains("cluster_state:fail");
     }
 
     @Test

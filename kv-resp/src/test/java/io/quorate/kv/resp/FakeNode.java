@@ -26,8 +26,10 @@ import io.quorate.kv.protocol.KvService;
 import io.quorate.kv.protocol.KvSink;
 import io.quorate.kv.protocol.KvStream;
 import io.quorate.kv.protocol.KvToken;
+import io.quorate.kv.protocol.ServingState;
 import io.quorate.kv.resp.program.RespProgram;
 import io.quorate.kv.state.KeptWindow;
+import io.quorate.kv.state.LimitedCall;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.kv.v1.ErrorDetail;
 import io.quorate.kv.v1.QueryReply;
@@ -74,6 +76,8 @@ final class FakeNode implements KvNode, KvService {
     Fault otherwise = Supplier::get;
     long nowMillis = 1_800_000_000_000L;
     int programCalls;
+    int version = new RespProgram().version();
+    ServingState state = ServingState.SERVING;
     private final LongAdder calls = new LongAdder();
 
     static CompletionStage<Message> failed(String code) {
@@ -95,10 +99,10 @@ final class FakeNode implements KvNode, KvService {
     }
 
     KvOutcome run(List<Bytes> arguments, Optional<SessionCall> session) {
-        return apply(
+        KvCommand.Run run =
                 new KvCommand.Run(
-                        new ProgramId("resp", 1), arguments, limits(), List.of(NodeId.of(1))),
-                session);
+                        new ProgramId("resp", version), arguments, limits(), List.of(NodeId.of(1)));
+        return apply(version == 1 ? run : LimitedCall.of(run), session);
     }
 
     private KvOutcome apply(KvCommand.Action action, Optional<SessionCall> session) {
@@ -137,7 +141,9 @@ final class FakeNode implements KvNode, KvService {
                             ? write(write)
                             : query((QueryRequest) request));
         } catch (KvException e) {
-            return CompletableFuture.failedStage(failure(e.error().code(), e.error().message()));
+            ErrorDetail detail = failure(e.error().code(), e.error().message()).detail();
+            return CompletableFuture.failedStage(
+                    KvFailure.answer(detail.toBuilder().setRecorded(e.isRecorded()).build()));
         }
     }
 
@@ -154,7 +160,8 @@ final class FakeNode implements KvNode, KvService {
                                                         mark.getSequence(),
                                                         mark.getAcknowledged())));
         if (outcome instanceof KvOutcome.Rejected rejected) {
-            throw new KvException(rejected.error());
+            boolean isRecorded = rejected.error().code().startsWith(KvErrorCode.INVALID);
+            throw new KvException(rejected.error(), isRecorded);
         }
         return WriteReply.newBuilder()
                 .setReply(ByteString.copyFrom(((KvOutcome.Replied) outcome).reply().asByteBuffer()))
@@ -214,5 +221,10 @@ final class FakeNode implements KvNode, KvService {
     @Override
     public LongAdder calls() {
         return calls;
+    }
+
+    @Override
+    public ServingState servingState() {
+        return state;
     }
 }

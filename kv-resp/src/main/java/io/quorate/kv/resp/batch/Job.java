@@ -6,6 +6,7 @@ import io.quorate.kv.resp.program.Unit;
 import io.quorate.kv.resp.program.UnitResult;
 import io.quorate.kv.resp.wire.Reply;
 import io.quorate.kv.resp.wire.RespError;
+import io.quorate.kv.resp.wire.Text;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -85,7 +86,11 @@ public final class Job {
     }
 
     void complete(UnitResult result) {
-        reply = onResult.apply(result);
+        switch (result.kind()) {
+            case RAN, WATCH_FAILED -> reply = onResult.apply(result);
+            case REFUSED -> refuse(new RespError("ERR " + Text.of(result.replies().get(0))));
+            case SEND_ALONE -> limitBatchSize(1);
+        }
     }
 
     void refuse(RespError error) {

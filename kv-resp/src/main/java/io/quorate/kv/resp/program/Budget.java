@@ -2,61 +2,56 @@ package io.quorate.kv.resp.program;
 
 import io.quorate.kv.KvError;
 import io.quorate.kv.KvException;
+import io.quorate.kv.program.Keyspace;
 import io.quorate.kv.program.ProgramContext;
 
 /**
  * Bounds the time and memory of one program call. Work is counted in steps, each about the cost of
- * handling one byte, so that all replicas stop at the same point.
+ * handling one byte, so that all replicas stop at the same point. A method throws a {@link
+ * KvException} if a limit is exceeded.
  */
-final class Budget {
+sealed interface Budget permits CallBudget, UnitBudget {
 
     /** The cost of looking up a stored key. */
-    static final int KEY_STEPS = 128;
+    int KEY_STEPS = 128;
 
-    private static final long STEPS_MAX = 1L << 29;
-    private static final long BATCH_STEPS = 1L << 24;
-    private static final long BATCH_REPLY_BYTES = 1L << 20;
+    long STEPS_MAX = 1L << 29;
 
-    private long steps;
-    private long replyBytes;
+    /** A call begins no further unit after this much work, or after replies of this size. */
+    long BATCH_STEPS = 1L << 24;
 
-    boolean allowsAnotherUnit() {
-        return steps < BATCH_STEPS && replyBytes < BATCH_REPLY_BYTES;
-    }
+    long BATCH_REPLY_BYTES = 1L << 20;
 
-    void spend(long more) {
-        steps += more;
-        if (steps > STEPS_MAX) {
-            throw new KvException(
-                    new KvError.Invalid(
-                            "the command needs too much work at once; split it, or use SCAN instead"
-                                    + " of KEYS"));
-        }
-    }
+    boolean allowsAnotherUnit();
 
-    void changed(long valueBytes) {
+    void spend(long steps);
 
-        spend(KEY_STEPS + valueBytes);
-    }
+    /** Charges for a write or a delete. */
+    void changed(long valueBytes);
 
     /** Charges for opening an iterator, which costs more than advancing it. */
-    void beginScan() {
-        spend(32L * KEY_STEPS);
-    }
+    void beginScan();
 
-    void replied(long bytes) {
-        checkReplySize(bytes);
-        replyBytes += bytes;
-    }
+    /** Charges for a key that a scan has returned. */
+    void scanned(Keyspace.Item item);
+
+    /** Counts the reply of one command. */
+    void replied(long bytes);
 
     /** Throws if a reply that is still being built has become too large. */
-    void checkReplySize(long bytes) {
-        if (replyBytes + bytes > ProgramContext.REPLY_BYTES_MAX) {
-            throw new KvException(
-                    new KvError.Invalid(
-                            "the reply exceeds "
-                                    + ProgramContext.REPLY_BYTES_MAX
-                                    + " bytes; ask for less at once"));
-        }
+    void checkReplySize(long bytes);
+
+    static KvException tooMuchWork() {
+        return new KvException(
+                new KvError.Invalid(
+                        "the command needs too much work at once; split it, or use SCAN instead of KEYS"));
+    }
+
+    static KvException replyTooLarge() {
+        return new KvException(
+                new KvError.Invalid(
+                        "the reply exceeds "
+                                + ProgramContext.REPLY_BYTES_MAX
+                                + " bytes; ask for less at once"));
     }
 }

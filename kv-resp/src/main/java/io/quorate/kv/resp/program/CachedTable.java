@@ -22,7 +22,7 @@ final class CachedTable {
     }
 
     private final ProgramTable table;
-    private final Map<Bytes, Slot> slots = new HashMap<>();
+    private Map<Bytes, Slot> slots = new HashMap<>();
 
     /** The changed slots, in the order of their first change. */
     private final List<Slot> dirty = new ArrayList<>();
@@ -64,7 +64,8 @@ final class CachedTable {
     }
 
     void clear() {
-        slots.clear();
+        // Clearing a hash map takes as long as the map has ever been large.
+        slots = new HashMap<>();
         dirty.clear();
         table.clear();
     }

@@ -4,7 +4,6 @@ import io.quorate.kv.resp.wire.Command;
 import io.quorate.kv.resp.wire.Reply;
 import io.quorate.kv.resp.wire.Request;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** A command that the program runs. */
 public final class DataCommand implements Command {
@@ -38,17 +37,9 @@ public final class DataCommand implements Command {
         return new DataCommand(name, arity, Access.WRITE, handler);
     }
 
+    /** The commands of the newest version. Of two with the same name, the later one counts. */
     public static List<DataCommand> all() {
-        return Stream.of(
-                        StringCommands.all(),
-                        CounterCommands.all(),
-                        BitCommands.all(),
-                        KeyCommands.all(),
-                        ExpiryCommands.all(),
-                        ScanCommands.all(),
-                        DatabaseCommands.all())
-                .flatMap(List::stream)
-                .toList();
+        return RespVersion.newest().commands();
     }
 
     @Override

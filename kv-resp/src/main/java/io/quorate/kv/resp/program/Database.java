@@ -152,10 +152,7 @@ final class Database {
                 .scan(
                         Entry.storageKey(firstHash, Bytes.EMPTY),
                         item -> {
-                            budget().spend(
-                                            Budget.KEY_STEPS
-                                                    + item.key().size()
-                                                    + item.value().size() / 16L);
+                            budget().scanned(item);
                             return visitor.test(Entry.decode(item));
                         });
     }

@@ -6,6 +6,7 @@ import io.quorate.kv.program.ProgramTable;
 import io.quorate.kv.resp.wire.RespError;
 import java.nio.ByteBuffer;
 import java.util.Map;
+import java.util.Random;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -22,11 +23,13 @@ public final class Databases {
 
     private final ProgramContext context;
     private final Budget budget;
+    private final Random random;
     private final ProgramTable meta;
     private final Map<Integer, CachedTable> tables = new TreeMap<>();
     private final @Nullable Database[] opened = new Database[COUNT];
 
-    Databases(ProgramContext context, Budget budget) {
+    Databases(ProgramContext context, Budget budget, Random random) {
+        this.random = random;
         this.context = context;
         this.budget = budget;
         this.meta = context.table("meta");
@@ -46,6 +49,10 @@ public final class Databases {
 
     Budget budget() {
         return budget;
+    }
+
+    Random random() {
+        return random;
     }
 
     ProgramTable meta() {

@@ -71,7 +71,7 @@ final class ScanCommands {
     }
 
     private static void randomKey(Database db, Request request, Reply reply) {
-        Random random = db.all().context().random();
+        Random random = db.all().random();
         List<Bytes> sample = new ArrayList<>();
         Predicate<Entry> collect = entry -> sample.add(entry.key()) && sample.size() < SAMPLE_KEYS;
         db.scan(random.nextLong() & Entry.HASH_MAX, collect);

@@ -8,15 +8,38 @@ import java.util.List;
 /**
  * The result of a {@link Unit}.
  *
- * @param ran false if a watched key had changed
- * @param replies the encoded RESP reply of each step that ran
+ * @param replies the encoded RESP reply of each step that ran; for {@link Kind#REFUSED}, the reason
  */
-public record UnitResult(boolean ran, List<Bytes> replies) {
+public record UnitResult(Kind kind, List<Bytes> replies) {
+
+    /** The encoded size of a result without replies. */
+    static final int HEADER_BYTES = 1 + Integer.BYTES;
+
+    /** What has become of a unit. Only one that {@link #RAN} has changed anything. */
+    public enum Kind {
+        /** A watched key had changed. */
+        WATCH_FAILED,
+        RAN,
+        /** The unit exceeds a limit. */
+        REFUSED,
+        /**
+         * Its replies do not fit behind those of the earlier units, so it needs a call of its own.
+         */
+        SEND_ALONE
+    }
+
+    /** The kinds by their codes in a reply, which sessions store. */
+    private static final List<Kind> BY_CODE =
+            List.of(Kind.WATCH_FAILED, Kind.RAN, Kind.REFUSED, Kind.SEND_ALONE);
+
+    public boolean ran() {
+        return kind == Kind.RAN;
+    }
 
     static Bytes encode(List<UnitResult> results) {
         int size = 0;
         for (UnitResult result : results) {
-            size += 1 + Integer.BYTES;
+            size += HEADER_BYTES;
             for (Bytes reply : result.replies) {
                 size += Integer.BYTES + reply.size();
             }
@@ -24,7 +47,7 @@ public record UnitResult(boolean ran, List<Bytes> replies) {
         byte[] encoded = new byte[size];
         ByteBuffer out = ByteBuffer.wrap(encoded);
         for (UnitResult result : results) {
-            out.put((byte) (result.ran ? 1 : 0)).putInt(result.replies.size());
+            out.put((byte) BY_CODE.indexOf(result.kind)).putInt(result.replies.size());
             result.replies.forEach(reply -> Fields.put(out, reply));
         }
         return Bytes.wrap(encoded);
@@ -35,7 +58,7 @@ public record UnitResult(boolean ran, List<Bytes> replies) {
         Fields in = new Fields(reply);
         List<UnitResult> results = new ArrayList<>();
         while (in.hasMore()) {
-            results.add(new UnitResult(in.small(0, 1) == 1, in.strings()));
+            results.add(new UnitResult(BY_CODE.get(in.small(0, BY_CODE.size() - 1)), in.strings()));
         }
         return results;
     }

@@ -1,6 +1,6 @@
 /**
  * The commands that run in the state machine. All replicas must agree on their effects, replies and
- * limits, so any change of behaviour needs a new version of the program.
+ * limits, so any change of behaviour needs a new {@code RespVersion}.
  */
 @NullMarked
 package io.quorate.kv.resp.program;

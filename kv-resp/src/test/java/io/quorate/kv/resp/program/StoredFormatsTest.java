@@ -75,7 +75,12 @@ class StoredFormatsTest {
     @Property(seed = "1")
     void resultsRoundTrip(@ForAll @Size(max = 4) List<@Size(max = 3) List<byte[]>> replies) {
         List<UnitResult> results =
-                replies.stream().map(each -> new UnitResult(!each.isEmpty(), wrap(each))).toList();
+                replies.stream()
+                        .map(
+                                each ->
+                                        new UnitResult(
+                                                UnitResult.Kind.values()[each.size()], wrap(each)))
+                        .toList();
         assertThat(UnitResult.decode(UnitResult.encode(results))).isEqualTo(results);
     }
 

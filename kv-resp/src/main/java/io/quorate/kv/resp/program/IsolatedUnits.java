@@ -1,0 +1,84 @@
+package io.quorate.kv.resp.program;
+
+import io.quorate.api.Bytes;
+import io.quorate.kv.KvException;
+import io.quorate.kv.program.ProgramContext;
+import io.quorate.kv.resp.wire.CommandTable;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+
+/**
+ * Runs the units of one call so that a unit that exceeds a limit affects no other.
+ *
+ * <p>Such a unit is rare, so there is no savepoint before each unit. Instead all changes are
+ * discarded, and the units before it run again. They have done little work, or the call would have
+ * stopped before that unit; and they do the same again, since they get the same random numbers.
+ */
+final class IsolatedUnits {
+
+    private final ProgramContext context;
+    private final CommandTable<DataCommand> commands;
+    private final Fields in;
+    private final long seed;
+
+    /** The units that have begun, and the results of those that have ended. */
+    private final List<Unit> units = new ArrayList<>();
+
+    private final List<UnitResult> results = new ArrayList<>();
+
+    IsolatedUnits(ProgramContext context, CommandTable<DataCommand> commands, Bytes units) {
+        this.context = context;
+        this.commands = commands;
+        this.in = new Fields(units);
+        this.seed = context.random().nextLong();
+    }
+
+    List<UnitResult> run() {
+        UnitBudget budget = new UnitBudget(context.work());
+        Interpreter interpreter = interpreter(budget);
+        boolean isLast;
+        do {
+            Unit unit = Unit.decode(in);
+            units.add(unit);
+            budget.beginUnit();
+            try {
+                results.add(interpreter.run(unit));
+                isLast = !in.hasMore() || !budget.allowsAnotherUnit();
+                if (isLast) {
+                    interpreter.writeBack();
+                }
+            } catch (KvException e) {
+                return withoutLastUnit(refusal(e));
+            }
+        } while (!isLast);
+        return budget.fitsIntoReply()
+                ? results
+                : withoutLastUnit(new UnitResult(UnitResult.Kind.SEND_ALONE, List.of()));
+    }
+
+    private Interpreter interpreter(Budget budget) {
+        return new Interpreter(commands, new Databases(context, budget, new Random(seed)));
+    }
+
+    private UnitResult refusal(KvException failure) {
+        KvException shown = context.work().isExhausted() ? Budget.tooMuchWork() : failure;
+        return new UnitResult(
+                UnitResult.Kind.REFUSED, List.of(Bytes.utf8(shown.error().message())));
+    }
+
+    /** Starts over with the units before the last one, which gets the given result. */
+    private List<UnitResult> withoutLastUnit(UnitResult ofLast) {
+        context.discardChanges();
+        results.clear();
+        UnitBudget budget = new UnitBudget(context.work());
+        Interpreter interpreter = interpreter(budget);
+        for (Unit unit : units.subList(0, units.size() - 1)) {
+            budget.beginUnit();
+            results.add(interpreter.run(unit));
+        }
+        interpreter.writeBack();
+        results.add(ofLast);
+        return results;
+    }
+}
