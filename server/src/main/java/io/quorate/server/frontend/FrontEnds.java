@@ -37,6 +37,7 @@ public final class FrontEnds implements NodeService {
     private final Optional<KvService> administration;
     private final PeerDirectory peers;
     private final OpenPorts ports;
+    private final HealthReports health;
 
     FrontEnds(
             NodeConfig config,
@@ -45,7 +46,8 @@ public final class FrontEnds implements NodeService {
             CallPaths paths,
             Optional<AdminService> administration,
             PeerDirectory peers,
-            OpenPorts ports) {
+            OpenPorts ports,
+            HealthReports health) {
         this.config = config;
         this.engine = engine;
         this.gate = gate;
@@ -53,6 +55,7 @@ public final class FrontEnds implements NodeService {
         this.administration = administration.map(AdminService::calls);
         this.peers = peers;
         this.ports = ports;
+        this.health = health;
     }
 
     @Override
@@ -82,14 +85,13 @@ public final class FrontEnds implements NodeService {
                                     paths.create(addresses, main),
                                     Optional.empty());
                         });
+        peers.setOwnFrontEnds(new OwnAddresses(config, ports).byProtocol());
+        health.start();
     }
 
-    /**
-     * A member's address for a protocol. In a group of one, the config may have none, and the open
-     * port's address is used.
-     */
+    /** A member's address for a protocol. In a group of one, that of the open port will do. */
     private String addressOf(Member member, String protocol, FrontEndAddresses configured) {
-        String address = configured.of(member);
+        String address = peers.frontEndAddress(member.id(), protocol, configured.of(member));
         return address.isEmpty() && engine.status().membership().members().size() == 1
                 ? ports.clientAddress(protocol).orElse("")
                 : address;
@@ -97,7 +99,8 @@ public final class FrontEnds implements NodeService {
 
     private void open(
             String protocol, String address, CallPaths.CallPath path, Optional<KvService> admin) {
-        KvNode node = new ServedNode(path.forwarding(), gate, config.kvLimits(), new LongAdder());
+        KvNode node =
+                new ServedNode(path.forwarding(), gate, health, config.kvLimits(), new LongAdder());
         KvAdmission local = gate.before(path.local(), admin);
         KvAdmission admission =
                 (caller, method) -> {
@@ -131,7 +134,7 @@ public final class FrontEnds implements NodeService {
 
     /** Makes health checks report that the node serves no clients. */
     public void reportNotServing() {
-        ports.frontEnds().forEach(KvFrontEnd::tellNotServing);
+        health.stop();
     }
 
     /** Cuts all connections at once. */
@@ -141,6 +144,7 @@ public final class FrontEnds implements NodeService {
 
     @Override
     public void stop() {
+        health.stop();
         ports.frontEnds().forEach(KvFrontEnd::close);
     }
 }

@@ -7,6 +7,7 @@ import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvNode;
 import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.KvService;
+import io.quorate.kv.protocol.ServingState;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.kv.v1.StatusRequest;
 import io.quorate.server.access.Gate;
@@ -14,7 +15,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 
 /** This node as one of its front ends sees it. */
-record ServedNode(KvService service, Gate gate, KvLimits limits, LongAdder calls)
+record ServedNode(
+        KvService service, Gate gate, HealthReports health, KvLimits limits, LongAdder calls)
         implements KvNode {
 
     @Override
@@ -29,5 +31,10 @@ record ServedNode(KvService service, Gate gate, KvLimits limits, LongAdder calls
         return service.call(KvMethod.STATUS, StatusRequest.getDefaultInstance())
                 .toCompletableFuture()
                 .join();
+    }
+
+    @Override
+    public ServingState servingState() {
+        return health.state();
     }
 }

@@ -7,11 +7,13 @@ import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
 import io.quorate.api.Transport;
 import io.quorate.kv.ProgramId;
+import io.quorate.server.peer.v1.FrontEndList;
 import io.quorate.server.peer.v1.NodeInfo;
 import io.quorate.server.thread.Scheduler;
 import jakarta.inject.Singleton;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,6 +53,7 @@ public final class PeerDirectory {
 
     private final Map<NodeId, String> builds = new ConcurrentHashMap<>();
     private final Map<NodeId, String> clientAddresses = new ConcurrentHashMap<>();
+    private final Map<NodeId, Map<String, String>> frontEnds = new ConcurrentHashMap<>();
     private final Map<NodeId, Report> reports = new ConcurrentHashMap<>();
     private final List<BiConsumer<NodeId, Long>> clockListeners = new CopyOnWriteArrayList<>();
 
@@ -119,6 +122,31 @@ public final class PeerDirectory {
                 : member.clientAddress();
     }
 
+    /**
+     * The address at which a node serves a further protocol, as it has last announced it; empty if
+     * it does not serve the protocol.
+     *
+     * @param fallback the address for a node that has announced none, such as one of an older build
+     */
+    public String frontEndAddress(NodeId node, String protocol, String fallback) {
+        Map<String, String> announced = frontEnds.get(node);
+        if (announced != null && !announced.containsKey(protocol)) {
+            return "";
+        }
+        String address = announced == null ? "" : announced.getOrDefault(protocol, "");
+        return address.isEmpty() ? fallback : address;
+    }
+
+    /** Records this node's addresses for further protocols, once their ports are open. */
+    public void setOwnFrontEnds(Map<String, String> addresses) {
+        frontEnds.put(self, Map.copyOf(addresses));
+    }
+
+    Optional<FrontEndList> ownFrontEnds() {
+        return Optional.ofNullable(frontEnds.get(self))
+                .map(own -> FrontEndList.newBuilder().putAllAddresses(own).build());
+    }
+
     String clientAddress(NodeId node) {
         return clientAddresses.getOrDefault(node, "");
     }
@@ -167,9 +195,13 @@ public final class PeerDirectory {
             features.put(peer, Features.of(info.getFeatures()));
             featuresConnection.put(peer, connection);
         }
-        String address = info.getClientAddress();
-        if (address.length() <= ADDRESS_LENGTH_MAX && HostPort.problem(address).isEmpty()) {
-            clientAddresses.put(peer, address);
+        if (isAddress(info.getClientAddress())) {
+            clientAddresses.put(peer, info.getClientAddress());
+        }
+        if (info.hasFrontEnds()) {
+            Map<String, String> announced = new HashMap<>(info.getFrontEnds().getAddressesMap());
+            announced.replaceAll((protocol, address) -> isAddress(address) ? address : "");
+            frontEnds.put(peer, announced);
         }
         if (info.hasDiskFull() || info.getDigestsCount() > 0) {
             reports.put(peer, new Report(info, scheduler.nanoTime()));
@@ -181,6 +213,10 @@ public final class PeerDirectory {
                 && !info.getBuild().equals(builds.put(peer, info.getBuild()))) {
             LOG.info("node {} sees that node {} runs version {}", self, peer, info.getBuild());
         }
+    }
+
+    private static boolean isAddress(String text) {
+        return text.length() <= ADDRESS_LENGTH_MAX && HostPort.problem(text).isEmpty();
     }
 
     /** Forgets the features of a peer that may have restarted with another build. */

@@ -175,6 +175,7 @@ public final class PeerExchange implements NodeService {
                         .setFeatures(directory.ownFeatures().toMessage())
                         .setClockMillis(scheduler.wallMillis())
                         .setClientAddress(directory.clientAddress(sender.config().self()));
+        directory.ownFrontEnds().ifPresent(info::setFrontEnds);
         parts.forEach(part -> part.addTo(info));
         sender.send(
                 ReservedGroups.NODE_INFO, peer, PeerSender.RESPONSE, info.build().toByteArray());

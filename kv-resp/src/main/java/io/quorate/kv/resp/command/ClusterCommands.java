@@ -8,7 +8,8 @@ import java.util.List;
 
 /**
  * The commands that Redis Cluster clients use for discovery. They report one shard, with all slots
- * at the leader.
+ * at the leader. A node that is not serving answers with an error, so that clients ask the next
+ * one.
  */
 final class ClusterCommands {
 
@@ -37,7 +38,9 @@ final class ClusterCommands {
     }
 
     private static void slots(Client client, Request request, Reply reply) {
-        List<Topology.Node> nodes = Topology.of(client).nodes();
+        Topology topology = Topology.of(client);
+        topology.requirePrimary();
+        List<Topology.Node> nodes = topology.nodes();
         reply.array(1).array(2 + nodes.size()).integer(0).integer(SLOTS - 1);
         nodes.forEach(
                 node -> reply.array(3).bulk(node.host()).integer(node.port()).bulk(node.id()));
@@ -45,6 +48,7 @@ final class ClusterCommands {
 
     private static void shards(Client client, Request request, Reply reply) {
         Topology topology = Topology.of(client);
+        Topology.Node primary = topology.requirePrimary();
         reply.array(1).map(2).bulk("slots").array(2).integer(0).integer(SLOTS - 1);
         reply.bulk("nodes").array(topology.nodes().size());
         for (Topology.Node node : topology.nodes()) {
@@ -52,7 +56,7 @@ final class ClusterCommands {
             reply.bulk("port").integer(node.port());
             reply.bulk("ip").bulk(node.host());
             reply.bulk("endpoint").bulk(node.host());
-            reply.bulk("role").bulk(node.equals(topology.primary()) ? "master" : "replica");
+            reply.bulk("role").bulk(node.equals(primary) ? "master" : "replica");
             reply.bulk("replication-offset").integer(topology.status().getDecided());
             reply.bulk("health").bulk("online");
         }
@@ -60,12 +64,13 @@ final class ClusterCommands {
 
     private static void nodes(Client client, Request request, Reply reply) {
         Topology topology = Topology.of(client);
+        Topology.Node primary = topology.requirePrimary();
         StringBuilder lines = new StringBuilder();
         for (Topology.Node node : topology.nodes()) {
-            boolean leads = node.equals(topology.primary());
+            boolean leads = node.equals(primary);
             lines.append(node.id() + " " + node.host() + ":" + node.port() + "@0 ")
                     .append(node.equals(topology.self()) ? "myself," : "")
-                    .append(leads ? "master -" : "slave " + topology.primary().id())
+                    .append(leads ? "master -" : "slave " + primary.id())
                     .append(" 0 0 " + topology.status().getEpoch() + " connected")
                     .append(leads ? " 0-" + (SLOTS - 1) + "\n" : "\n");
         }
@@ -74,10 +79,10 @@ final class ClusterCommands {
 
     private static void info(Client client, Request request, Reply reply) {
         Topology topology = Topology.of(client);
-        int served = topology.hasLeader() ? SLOTS : 0;
+        int served = topology.isServing() ? SLOTS : 0;
         reply.verbatim(
                 InfoCommand.lines(
-                        "cluster_state:" + (topology.hasLeader() ? "ok" : "fail"),
+                        "cluster_state:" + (topology.isServing() ? "ok" : "fail"),
                         "cluster_slots_assigned:" + SLOTS,
                         "cluster_slots_ok:" + served,
                         "cluster_slots_pfail:0",

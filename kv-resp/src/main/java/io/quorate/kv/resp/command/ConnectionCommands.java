@@ -5,6 +5,7 @@ import static io.quorate.kv.resp.command.LocalCommand.local;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.protocol.KvRole;
+import io.quorate.kv.protocol.ServingState;
 import io.quorate.kv.resp.batch.Job;
 import io.quorate.kv.resp.command.ClientCommand.Control;
 import io.quorate.kv.resp.program.Databases;
@@ -26,7 +27,7 @@ final class ConnectionCommands {
                 new Control("hello", -1, ANYBODY, ConnectionCommands::hello),
                 new Control("quit", -1, ANYBODY, (client, request) -> quit(client)),
                 new Control("reset", 1, ANYBODY, (client, request) -> reset(client)),
-                local("ping", -1, ConnectionCommands::ping),
+                new PingCommand(),
                 local("echo", 2, (client, request, reply) -> reply.bulk(request.get(1))),
                 local("select", 2, ConnectionCommands::select),
                 local("time", 1, ConnectionCommands::time));
@@ -90,7 +91,8 @@ final class ConnectionCommands {
         reply.bulk("proto").integer(client.isResp3() ? 3 : 2);
         reply.bulk("id").integer(client.id());
         reply.bulk("mode").bulk("standalone");
-        reply.bulk("role").bulk("master");
+        boolean isMaster = client.server().node().servingState() == ServingState.SERVING;
+        reply.bulk("role").bulk(isMaster ? "master" : "replica");
         return reply.bulk("modules").array(0).bytes();
     }
 
@@ -109,14 +111,6 @@ final class ConnectionCommands {
     private static Job reset(Client client) {
         client.reset();
         return Job.answered(client.newReply().simple("RESET").bytes());
-    }
-
-    private static void ping(Client client, Request request, Reply reply) {
-        switch (request.size()) {
-            case 1 -> reply.simple("PONG");
-            case 2 -> reply.bulk(request.get(1));
-            default -> throw RespError.arity("ping");
-        }
     }
 
     private static void select(Client client, Request request, Reply reply) {

@@ -14,9 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/**
- * INFO. Only the Keyspace section needs the program; it is omitted if the cluster has no quorum.
- */
+/** INFO. Only the Keyspace section needs the program; it is omitted if this node is not serving. */
 final class InfoCommand implements ClientCommand.Queueable {
 
     private static final Set<String> ALL_SECTIONS = Set.of("all", "default", "everything");
@@ -43,7 +41,7 @@ final class InfoCommand implements ClientCommand.Queueable {
 
     @Override
     public Job start(Client client, Request request) {
-        if (!wants(request, "Keyspace") || !Topology.of(client).hasLeader()) {
+        if (!wants(request, "Keyspace") || !Topology.of(client).isServing()) {
             return Job.answered(reply(client, request, sections(client)));
         }
         return Job.of(
@@ -98,12 +96,7 @@ final class InfoCommand implements ClientCommand.Queueable {
                 lines(
                         "total_connections_received:" + client.server().admitted(),
                         "total_commands_processed:" + client.server().node().calls().sum()));
-        sections.put(
-                "Replication",
-                lines(
-                        "role:master",
-                        "connected_slaves:" + topology.others().size(),
-                        "master_repl_offset:" + topology.status().getDecided()));
+        sections.put("Replication", replication(topology));
         sections.put("Consensus", consensus(topology.status()));
         sections.put("Cluster", lines("cluster_enabled:1"));
         return sections;
@@ -121,6 +114,19 @@ final class InfoCommand implements ClientCommand.Queueable {
                 "tcp_port:" + client.localAddress().port(),
                 "uptime_in_seconds:" + uptime.toSeconds(),
                 "uptime_in_days:" + uptime.toDays());
+    }
+
+    private static String replication(Topology topology) {
+        String offset = "master_repl_offset:" + topology.status().getDecided();
+        return topology.isMaster()
+                ? lines("role:master", "connected_slaves:" + topology.others().size(), offset)
+                : lines(
+                        "role:slave",
+                        "master_host:" + topology.primary().map(Topology.Node::host).orElse("?"),
+                        "master_port:" + topology.primary().map(Topology.Node::port).orElse(0),
+                        "master_link_status:" + (topology.isServing() ? "up" : "down"),
+                        "connected_slaves:0",
+                        offset);
     }
 
     private static String memory(long bytes) {

@@ -11,7 +11,8 @@ import java.util.stream.Stream;
 
 /**
  * The commands that Redis Sentinel clients use for discovery. Every node also acts as a sentinel,
- * and every service name refers to this cluster.
+ * and every service name refers to this cluster. A node that is not serving knows no master, so
+ * that clients ask the next sentinel.
  */
 final class SentinelCommands {
 
@@ -38,13 +39,17 @@ final class SentinelCommands {
                 local("sentinel|sentinels", 3, SentinelCommands::sentinels));
     }
 
-    /**
-     * Always reports {@code master}: every node accepts writes, and clients refuse to write to any
-     * other role.
-     */
     private static void role(Client client, Request request, Reply reply) {
         Topology topology = Topology.of(client);
         long position = topology.status().getDecided();
+        if (!topology.isMaster()) {
+            reply.array(5)
+                    .bulk("slave")
+                    .bulk(topology.primary().map(Topology.Node::host).orElse("?"));
+            reply.integer(topology.primary().map(Topology.Node::port).orElse(0));
+            reply.bulk(topology.isServing() ? "connected" : "connect").integer(position);
+            return;
+        }
         reply.array(3).bulk("master").integer(position).array(topology.others().size());
         for (Topology.Node node : topology.others()) {
             reply.strings(
@@ -53,20 +58,27 @@ final class SentinelCommands {
     }
 
     private static void address(Client client, Request request, Reply reply) {
-        Topology.Node primary = Topology.of(client).primary();
-        reply.strings(List.of(primary.host(), Integer.toString(primary.port())));
+        Topology.of(client)
+                .primary()
+                .ifPresentOrElse(
+                        primary ->
+                                reply.strings(
+                                        List.of(primary.host(), Integer.toString(primary.port()))),
+                        reply::nilArray);
     }
 
     private static void primaries(Client client, Request request, Reply reply) {
         Topology topology = Topology.of(client);
         List<String> names =
-                Stream.of(topology.status().getCluster(), USUAL_NAME).distinct().toList();
+                topology.primary().isEmpty()
+                        ? List.of()
+                        : Stream.of(topology.status().getCluster(), USUAL_NAME).distinct().toList();
         reply.array(names.size());
         names.forEach(name -> reply.strings(primary(topology, name)));
     }
 
     private static Map<String, String> primary(Topology topology, String name) {
-        Map<String, String> fields = fields(topology.primary(), "master");
+        Map<String, String> fields = fields(topology.requirePrimary(), "master");
         fields.put("name", name);
         fields.put("config-epoch", Long.toString(topology.status().getEpoch()));
         fields.put("num-slaves", Integer.toString(topology.replicas().size()));
@@ -80,9 +92,9 @@ final class SentinelCommands {
         reply.array(topology.replicas().size());
         for (Topology.Node node : topology.replicas()) {
             Map<String, String> fields = fields(node, "slave");
-            fields.put("master-link-status", topology.hasLeader() ? "ok" : "err");
-            fields.put("master-host", topology.primary().host());
-            fields.put("master-port", Integer.toString(topology.primary().port()));
+            fields.put("master-link-status", "ok");
+            fields.put("master-host", topology.requirePrimary().host());
+            fields.put("master-port", Integer.toString(topology.requirePrimary().port()));
             reply.strings(fields);
         }
     }

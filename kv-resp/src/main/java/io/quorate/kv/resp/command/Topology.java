@@ -1,11 +1,14 @@
 package io.quorate.kv.resp.command;
 
 import io.quorate.api.HostPort;
+import io.quorate.kv.protocol.ServingState;
+import io.quorate.kv.resp.wire.RespError;
 import io.quorate.kv.v1.MemberStatus;
 import io.quorate.kv.v1.StatusReply;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -13,11 +16,16 @@ import java.util.stream.Stream;
  * The cluster as Redis clients see it: one shard, with the leader as its primary. Every node serves
  * every command, so an outdated view does no harm.
  *
- * @param primary the leader; this node if the leader is unknown, disconnected or has no RESP
- *     address
+ * @param primary the leader, or a voter in its place if the leader has no RESP address; empty
+ *     unless this node is serving
  * @param nodes the nodes that serve RESP and are connected to this one, the primary first
  */
-record Topology(StatusReply status, Node self, Node primary, List<Node> nodes) {
+record Topology(
+        StatusReply status,
+        ServingState state,
+        Node self,
+        Optional<Node> primary,
+        List<Node> nodes) {
 
     record Node(int number, String host, int port) {
 
@@ -45,16 +53,63 @@ record Topology(StatusReply status, Node self, Node primary, List<Node> nodes) {
         Node self =
                 known.computeIfAbsent(
                         status.getNode(), number -> new Node(number, own.host(), own.port()));
-        Node primary = known.getOrDefault(status.getLeader(), self);
+        ServingState state = client.server().node().servingState();
+        Optional<Node> primary =
+                state.isServing()
+                        ? Optional.ofNullable(known.get(status.getLeader()))
+                                .or(
+                                        () ->
+                                                Stream.concat(
+                                                                Stream.of(self),
+                                                                known.values().stream())
+                                                        .filter(node -> !isLearner(status, node))
+                                                        .findFirst())
+                        : Optional.empty();
         return new Topology(
                 status,
+                state,
                 self,
                 primary,
-                Stream.concat(Stream.of(primary), known.values().stream()).distinct().toList());
+                Stream.concat(primary.stream(), known.values().stream()).distinct().toList());
+    }
+
+    private static boolean isLearner(StatusReply status, Node node) {
+        return status.getMembersList().stream()
+                .anyMatch(member -> member.getNode() == node.number() && !member.getVotes());
+    }
+
+    /** The error that makes a client ask another node. */
+    static RespError unavailable(ServingState state) {
+        return new RespError(
+                "CLUSTERDOWN this node "
+                        + state.phrase()
+                        + "; try another node, or see 'quorate status'");
+    }
+
+    /**
+     * The primary.
+     *
+     * @throws RespError if there is none
+     */
+    Node requirePrimary() {
+        return primary.orElseThrow(
+                () ->
+                        isServing()
+                                ? new RespError(
+                                        "CLUSTERDOWN this node is a learner, and knows no voter with a resp_address")
+                                : unavailable(state));
+    }
+
+    /**
+     * Whether this node calls itself {@code master}. Every serving voter does, since it accepts
+     * writes, and clients refuse to write to any other role.
+     */
+    boolean isMaster() {
+        return state == ServingState.SERVING;
     }
 
     List<Node> replicas() {
-        return nodes.subList(1, nodes.size());
+        return primary.isPresent() ? nodes.subList(1, nodes.size()) : List.of();
     }
 
     List<Node> others() {
@@ -66,8 +121,8 @@ record Topology(StatusReply status, Node self, Node primary, List<Node> nodes) {
                 + 1;
     }
 
-    boolean hasLeader() {
-        return status.getLeader() != 0;
+    boolean isServing() {
+        return state.isServing();
     }
 
     /**

@@ -1,0 +1,67 @@
+package io.quorate.kv.resp.command;
+
+import io.quorate.api.Bytes;
+import io.quorate.kv.protocol.KvRole;
+import io.quorate.kv.protocol.ServingState;
+import io.quorate.kv.resp.batch.Job;
+import io.quorate.kv.resp.program.Access;
+import io.quorate.kv.resp.program.Unit;
+import io.quorate.kv.resp.wire.Reply;
+import io.quorate.kv.resp.wire.Request;
+import io.quorate.kv.resp.wire.RespError;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * PING. Load balancers use it as their health check, so only a serving node answers it. Connection
+ * pools use it too, so during an election it waits for the new leader, as other commands do.
+ */
+final class PingCommand implements ClientCommand.Queueable {
+
+    @Override
+    public String name() {
+        return "ping";
+    }
+
+    @Override
+    public int arity() {
+        return -1;
+    }
+
+    @Override
+    public Optional<KvRole> role() {
+        return READER;
+    }
+
+    @Override
+    public Optional<Access> access() {
+        return Optional.empty();
+    }
+
+    @Override
+    public Job start(Client client, Request request) {
+        ServingState state = client.server().node().servingState();
+        if (state != ServingState.ELECTING) {
+            return Job.answered(reply(client, request, state));
+        }
+        Bytes pong = reply(client, request, ServingState.SERVING);
+        return Job.of(
+                Access.READ, new Unit(client.isResp3(), List.of(), List.of()), result -> pong);
+    }
+
+    @Override
+    public Bytes finish(Client client, Request request, Bytes ofProgram) {
+        return reply(client, request, client.server().node().servingState());
+    }
+
+    private static Bytes reply(Client client, Request request, ServingState state) {
+        if (request.size() > 2) {
+            return Reply.of(RespError.arity("ping"));
+        }
+        if (!state.isServing()) {
+            return Reply.of(Topology.unavailable(state));
+        }
+        Reply reply = client.newReply();
+        return (request.size() == 1 ? reply.simple("PONG") : reply.bulk(request.get(1))).bytes();
+    }
+}

@@ -1,0 +1,59 @@
+package io.quorate.server.frontend;
+
+import io.quorate.api.HostPort;
+import io.quorate.api.Member;
+import io.quorate.server.config.NodeConfig;
+import io.quorate.server.status.OpenPorts;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** The addresses of its front ends that a node announces to its peers. */
+record OwnAddresses(NodeConfig config, OpenPorts ports) {
+
+    /**
+     * The address for each further protocol that this node serves, once the ports are open. It is
+     * empty if the peers should go by their config.
+     */
+    Map<String, String> byProtocol() {
+        Optional<Member> self =
+                config.members().stream()
+                        .filter(member -> member.id().equals(config.self()))
+                        .findFirst();
+        Map<String, String> addresses = new HashMap<>();
+
+        config.frontEnds()
+                .forEach(
+                        (protocol, given) ->
+                                addresses.put(
+                                        protocol,
+                                        self.map(given::of)
+                                                .flatMap(this::configured)
+                                                .or(() -> listening(protocol, self))
+                                                .orElse("")));
+        return addresses;
+    }
+
+    /** The address in the member's table comes first, since it may be that of a proxy. */
+    private Optional<String> configured(String address) {
+        return HostPort.findLenient(address)
+                .filter(at -> at.port() != 0)
+                .map(at -> ports.advertised(address));
+    }
+
+    /** A port on the loopback interface is of no use to the clients of other machines. */
+    private Optional<String> listening(String protocol, Optional<Member> self) {
+        boolean hasRemotePeers =
+                self.flatMap(member -> HostPort.findLenient(member.address()))
+                        .filter(at -> !HostPort.isLoopback(at.host()))
+                        .isPresent();
+        return ports.clientAddress(protocol)
+                .map(ports::advertised)
+                .filter(
+                        address ->
+                                !hasRemotePeers
+                                        || HostPort.findLenient(address)
+                                                .filter(at -> HostPort.isLoopback(at.host()))
+                                                .isEmpty());
+    }
+}

@@ -1,0 +1,88 @@
+package io.quorate.server.status;
+
+import io.quorate.api.ConsensusEngine;
+import io.quorate.api.EngineStatus;
+import io.quorate.api.NodeId;
+import io.quorate.api.Transport;
+import io.quorate.kv.protocol.ServingState;
+import io.quorate.runtime.generation.SwitchableEngine;
+import io.quorate.server.thread.Scheduler;
+import jakarta.inject.Singleton;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Decides whether this node may advertise itself, for all client protocols and health checks.
+ * Thread-safe.
+ */
+@Singleton
+public final class ServingCheck {
+
+    private static final long ELECTION_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    private final ConsensusEngine engine;
+    private final Transport transport;
+    private final Scheduler scheduler;
+
+    /** When a check last found this node serving; at first, when the node started. */
+    private volatile long servedNanos;
+
+    private volatile boolean stopped;
+
+    ServingCheck(ConsensusEngine engine, Transport transport, Scheduler scheduler) {
+        this.engine = engine;
+        this.transport = transport;
+        this.scheduler = scheduler;
+        this.servedNanos = scheduler.nanoTime();
+    }
+
+    /** Reports {@link ServingState#STOPPED} from now on. */
+    public void stop() {
+        stopped = true;
+    }
+
+    public ServingState state() {
+        EngineStatus status = engine.status();
+        EngineStatus.Health health = status.health();
+        if (stopped
+                || health == EngineStatus.Health.FAILED
+                || health == EngineStatus.Health.CLOSED) {
+            return ServingState.STOPPED;
+        }
+        boolean runs = health == EngineStatus.Health.RUNNING;
+        if (runs && !status.membership().contains(status.node())) {
+            return ServingState.NOT_A_MEMBER;
+        }
+        long now = scheduler.nanoTime();
+        if (runs
+                && (status.leading()
+                        || status.leader()
+                                .filter(leader -> isInContact(status, leader))
+                                .isPresent())) {
+            servedNanos = now;
+            return status.membership().member(status.node()).orElseThrow().isVoter()
+                    ? ServingState.SERVING
+                    : ServingState.SERVING_AS_LEARNER;
+        }
+        return now - servedNanos < ELECTION_NANOS ? ServingState.ELECTING : ServingState.NO_LEADER;
+    }
+
+    /**
+     * A node that starts no elections, such as a learner, may name a leader long after it has lost
+     * it.
+     */
+    private boolean isInContact(EngineStatus status, NodeId leader) {
+        return status.peers().stream().noneMatch(peer -> peer.id().equals(leader) && isSilent(peer))
+                && transport.links().stream()
+                        .noneMatch(
+                                link ->
+                                        link.peer().equals(leader)
+                                                && !link.connected()
+                                                && link.lostMillis() >= 0);
+    }
+
+    private boolean isSilent(EngineStatus.Peer peer) {
+        return engine instanceof SwitchableEngine replicated
+                && peer.sinceContactMillis()
+                        >= ClusterHealth.downAfter(replicated.settings()).toMillis();
+    }
+}
