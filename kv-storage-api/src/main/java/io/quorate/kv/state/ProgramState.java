@@ -11,6 +11,7 @@ import io.quorate.kv.PositionedCommand;
 import io.quorate.kv.ProgramCall;
 import io.quorate.kv.ProgramId;
 import io.quorate.kv.ProgramMissingException;
+import io.quorate.kv.program.DeadlineQueries;
 import io.quorate.kv.program.Keyspace;
 import io.quorate.kv.program.KvProgram;
 import io.quorate.kv.program.Programs;
@@ -205,6 +206,9 @@ public final class ProgramState {
      * @throws ProgramMissingException if this node has no version that can read its data
      */
     public Bytes query(ProgramCall call, KvLimits limits, long nodeMillis) {
+        if (DeadlineQueries.includes(call)) {
+            return queries.read(state -> DeadlineReader.answer(state, nodeMillis, call));
+        }
         KvOutcome outcome =
                 queries.read(
                         state -> {
