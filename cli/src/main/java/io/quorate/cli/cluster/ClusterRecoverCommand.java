@@ -94,7 +94,7 @@ final class ClusterRecoverCommand extends ClusterCommand {
         return recovery.name();
     }
 
-    private ClusterId ask(FolderRecovery recovery) {
+    private ClusterId ask(FolderRecovery recovery) throws IOException {
         ClusterId old = recovery.name();
         ClusterId next =
                 UsageException.ifInvalid(() -> new ClusterId(name == null ? after(old) : name));

@@ -1,12 +1,18 @@
 package io.quorate.cli.cluster;
 
 import io.quorate.cli.command.UsageException;
-import java.io.Console;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
 import java.io.PrintWriter;
+import java.nio.charset.Charset;
 import picocli.CommandLine.Option;
 
 /** The option {@code --yes}, and the question before a cluster continues without its quorum. */
 final class LossConsent {
+
+    /** The launcher script sets this property if standard error is a terminal. */
+    private static final String TERMINAL = "quorate.terminal";
 
     private static final String RISKS =
             """
@@ -27,17 +33,20 @@ final class LossConsent {
      * @throws UsageException if there is no terminal to ask at
      * @throws IllegalStateException if the operator declines
      */
-    void require(String plan, PrintWriter err) {
+    void require(String plan, PrintWriter err) throws IOException {
         err.println(plan);
         err.println(RISKS);
         if (yes) {
             return;
         }
-        Console console = System.console();
-        if (console == null) {
+        if (!Boolean.getBoolean(TERMINAL)) {
             throw new UsageException("nothing was changed; to accept this, add --yes");
         }
-        String answer = console.readLine("Type yes to continue: ");
+        err.print("Type yes to continue: ");
+        err.flush();
+        String answer =
+                new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset()))
+                        .readLine();
         if (answer == null || !answer.strip().equalsIgnoreCase("yes")) {
             throw new IllegalStateException("nothing was changed");
         }

@@ -32,7 +32,7 @@ import picocli.CommandLine.Model.CommandSpec;
 final class ManagedNodes {
 
     /** As long as {@code quorate up} waits for a node. */
-    private static final Duration START_TIMEOUT = Duration.ofSeconds(120);
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
     /** Long enough for the leader to load a new authority, and then to trust the new node. */
     private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(30);

@@ -2,9 +2,11 @@ package io.quorate.server.node;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
+import io.quorate.api.EngineProvider;
 import io.quorate.api.Providers;
 import io.quorate.api.Storage;
 import io.quorate.api.StorageProvider;
+import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvConnection;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.v1.MemberStatus;
@@ -38,10 +40,12 @@ public final class NodeRejoin {
 
     private final NodeConfig config;
     private final NodeFolder folder;
+    private final RepairProbes probes;
 
     public NodeRejoin(NodeConfig config) {
         this.config = config;
         this.folder = new NodeFolder(config.dataDirectory());
+        this.probes = new RepairProbes(config);
     }
 
     private StorageProvider storages() {
@@ -56,7 +60,7 @@ public final class NodeRejoin {
      * Prepares the start of a voter of the config that has no log: it joins again if the cluster
      * has made it a learner. Does nothing for any other node.
      */
-    public void beforeStart() throws InterruptedException {
+    public void beforeStart() {
         boolean votes =
                 config.members().stream()
                         .anyMatch(member -> member.id().equals(config.self()) && member.isVoter());
@@ -64,7 +68,8 @@ public final class NodeRejoin {
             return;
         }
         List<StatusReply> statuses = MemberStatuses.of(config);
-        if (!join(statuses)) {
+        // One attempt is enough: a node that has lost nothing can also start without it.
+        if (!isLearner(statuses) || !joinOnce(statuses)) {
             // The config may name a later engine. Peers would refuse a storage that is made for it.
             statuses.stream()
                     .filter(status -> status.getGeneration() > 0)
@@ -83,19 +88,15 @@ public final class NodeRejoin {
      *
      * @return whether the node can start; false if no member reports it as a learner
      * @throws UncheckedIOException if the files cannot be written
-     * @throws IllegalStateException if the leader runs a build that cannot take a node back
      */
     public boolean join() throws InterruptedException {
-        return isPossible() && join(MemberStatuses.of(config));
-    }
-
-    private boolean join(List<StatusReply> first) throws InterruptedException {
-        RepairProbes probes = new RepairProbes(config);
+        if (!isPossible()) {
+            return false;
+        }
         try {
-            for (List<StatusReply> statuses = first;
-                    statuses.stream().anyMatch(this::listsAsLearner);
+            for (List<StatusReply> statuses = MemberStatuses.of(config);
+                    isLearner(statuses);
                     statuses = MemberStatuses.of(config)) {
-                probes.start();
                 if (tryToJoin(statuses)) {
                     return true;
                 }
@@ -107,6 +108,25 @@ public final class NodeRejoin {
         }
     }
 
+    private boolean joinOnce(List<StatusReply> statuses) {
+        try {
+            return tryToJoin(statuses);
+        } finally {
+            probes.stop();
+        }
+    }
+
+    private boolean isLearner(List<StatusReply> statuses) {
+        return statuses.stream().filter(NodeRejoin::hasLogFormat).anyMatch(this::listsAsLearner);
+    }
+
+    private static boolean hasLogFormat(StatusReply status) {
+        return Providers.engines()
+                .find(status.getEngine())
+                .flatMap(EngineProvider::logFormat)
+                .isPresent();
+    }
+
     private boolean listsAsLearner(StatusReply status) {
         return member(status, config.self().value()).filter(self -> !self.getVotes()).isPresent();
     }
@@ -116,6 +136,7 @@ public final class NodeRejoin {
     }
 
     private boolean tryToJoin(List<StatusReply> statuses) {
+        probes.start();
         Optional<MemberStatus> leader =
                 statuses.stream()
                         .sorted((one, other) -> Long.compare(other.getEpoch(), one.getEpoch()))
@@ -148,7 +169,7 @@ public final class NodeRejoin {
             receiver.request(
                     connection,
                     StateRequest.newBuilder().setLearner(config.self().value()).build());
-            JoinPoint point = joinPoint(receiver, leader);
+            JoinPoint point = joinPoint(receiver);
             folder.setAside()
                     .ifPresent(
                             to -> LOG.warn("node {} keeps its old files in {}", config.self(), to));
@@ -163,17 +184,16 @@ public final class NodeRejoin {
         }
     }
 
-    private static JoinPoint joinPoint(StateReceiver receiver, MemberStatus leader)
-            throws IOException {
+    private static JoinPoint joinPoint(StateReceiver receiver) throws IOException {
         StateReply reply = receiver.next();
         while (StateReply.getDefaultInstance().equals(reply)) {
             reply = receiver.next();
         }
         if (reply == null || reply.getJoinPoint().isEmpty()) {
-            throw new IllegalStateException(
-                    "node "
-                            + leader.getNode()
-                            + " leads, and its build cannot take a node back: upgrade it first");
+            throw KvFailure.answer(
+                    KvErrorCode.UNAVAILABLE,
+                    "its build cannot take a node back: upgrade it",
+                    false);
         }
         return JoinPoint.decode(Bytes.wrap(reply.getJoinPoint().toByteArray()));
     }

@@ -1,0 +1,97 @@
+package io.quorate.runtime.generation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.ClusterId;
+import io.quorate.api.LogFormat;
+import io.quorate.api.NodeId;
+import io.quorate.api.ReplicaLog;
+import io.quorate.api.Settings;
+import io.quorate.api.SnapshotInfo;
+import io.quorate.api.Storage;
+import io.quorate.api.StorageContext;
+import io.quorate.runtime.storage.WalStorageProvider;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SurvivingCommandsTest {
+
+    /** A record is the text {@code position:epoch:command}. */
+    private static final class TextFormat implements LogFormat {
+        @Override
+        public Bytes substitute(Bytes record, Substitution substitution) {
+            String[] parts = record.toUtf8().split(":", -1);
+            return Bytes.utf8(parts[0] + ":" + parts[1] + ":")
+                    .concat(
+                            substitution.of(
+                                    Long.parseLong(parts[0]),
+                                    Long.parseLong(parts[1]),
+                                    Bytes.utf8(parts[2])));
+        }
+
+        @Override
+        public List<Bytes> compact(List<Bytes> outlines, Optional<SnapshotInfo> snapshot) {
+            return outlines;
+        }
+    }
+
+    @TempDir Path directory;
+
+    private final SurvivingCommands commands = new SurvivingCommands(new TextFormat());
+    private final List<Storage> storages = new ArrayList<>();
+
+    @AfterEach
+    void closeStorages() {
+        storages.forEach(Storage::close);
+    }
+
+    private void survivor(String... records) {
+        WalStorageProvider provider = new WalStorageProvider();
+        NodeId node = NodeId.of(storages.size() + 1);
+        StorageContext context =
+                new StorageContext(
+                        new ClusterId("c"),
+                        node,
+                        "text",
+                        directory.resolve("" + node),
+                        Settings.defaults(provider));
+        try (Storage storage = provider.open(context);
+                ReplicaLog log = storage.openLog(0, GenerationStorage.IGNORED)) {
+            log.replay((lsn, record) -> {});
+            log.append(Stream.of(records).map(Bytes::utf8).toList());
+        }
+        Storage storage = provider.openForTrial(context);
+        storages.add(storage);
+        commands.add(storage.openLog(0, GenerationStorage.IGNORED), Optional.empty());
+    }
+
+    private List<String> after(long position) {
+        List<String> found = new ArrayList<>();
+        commands.forEachBatchAfter(
+                position, batch -> batch.forEach(each -> found.add(each.command().toUtf8())));
+        return found;
+    }
+
+    @Test
+    void eachPositionGetsTheCommandOfTheHighestEpochInAnyLog() {
+        survivor("1:1:a", "2:1:stale", "4:1:d");
+        survivor("1:1:a", "2:2:b", "3:2:c");
+        survivor("2:1:stale");
+        assertThat(after(1)).containsExactly("b", "c", "d");
+    }
+
+    @Test
+    void anEngineThatDecidesInOrderHasOverwrittenTheTailOfAnEarlierLeader() {
+        survivor("1:1:a", "2:1:stale", "3:1:stale");
+        survivor("1:1:a", "2:2:b");
+        commands.dropSuperseded();
+        assertThat(after(0)).containsExactly("a", "b");
+    }
+}
