@@ -9,9 +9,11 @@ import io.quorate.cli.command.OptionValues;
 import io.quorate.cli.command.Table;
 import io.quorate.cli.command.TypedName;
 import io.quorate.cli.command.UsageException;
+import io.quorate.cli.command.Warning;
 import io.quorate.cli.local.ClusterFolder;
 import io.quorate.cli.local.Deadline;
 import io.quorate.cli.local.FolderMembers;
+import io.quorate.process.SameJava;
 import io.quorate.server.config.Config;
 import io.quorate.server.json.Json;
 import java.io.IOException;
@@ -110,6 +112,7 @@ final class UpCommand extends JsonCommand {
     private int up(LocalCluster cluster, Duration timeout)
             throws IOException, InterruptedException {
         ConfigFiles.refuse(ConfigFiles.mistakes(cluster.config(), cluster.endpoints().keySet()));
+        warnAboutJavaOptions();
         ExitedNodes exited = new ExitedNodes(cluster);
         List<NodeId> absent = findAbsent(cluster, exited);
         try {
@@ -127,6 +130,18 @@ final class UpCommand extends JsonCommand {
                 err().println("the nodes that this command started were stopped again");
             }
             throw e;
+        }
+    }
+
+    private void warnAboutJavaOptions() {
+        for (String word :
+                System.getenv().getOrDefault("QUORATE_JAVA_OPTS", "").split("\\s+", -1)) {
+            if (word.startsWith("-") && !SameJava.isInherited(word)) {
+                Warning.print(
+                        err(),
+                        word
+                                + " in QUORATE_JAVA_OPTS is not passed on to the nodes; start a node with 'quorate serve' to use it");
+            }
         }
     }
 

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Writes a config in Quorate's own format, omitting settings that have their default value. */
+/** Writes a config in Quorate's own format, omitting the settings that were not given. */
 public final class ConvertedConfig {
 
     private static final String CLUSTER = "cluster";
@@ -33,7 +33,8 @@ public final class ConvertedConfig {
                 .forEach(
                         (key, value) -> {
                             Setting setting = settings.get(key);
-                            if (setting != null && !value.equals(setting.defaultValue())) {
+                            if (setting != null
+                                    && (!value.equals(setting.defaultValue()) || isGiven(key))) {
                                 int dot = key.lastIndexOf('.');
                                 tables.computeIfAbsent(
                                                 key.substring(0, dot), name -> new TreeMap<>())
@@ -43,7 +44,21 @@ public final class ConvertedConfig {
         tables.computeIfAbsent(CLUSTER, name -> new TreeMap<>())
                 .putIfAbsent("name", quoted("cluster.name"));
         text.append(ConfigReader.RELATIVE_PATHS).append(".\n");
+        config.numbers()
+                .own()
+                .map(config.numbers()::node)
+                .ifPresent(
+                        node ->
+                                text.append(
+                                        "# The original named its node; pass it with --node "
+                                                + node
+                                                + ".\n"));
         tables.forEach(this::table);
+    }
+
+    /** A setting may mean something else if it is given, even with its default value. */
+    private boolean isGiven(String key) {
+        return !config.origins().getOrDefault(key, "default").equals("default");
     }
 
     private String quoted(String key) {
