@@ -16,11 +16,17 @@ public interface KvFrontEnd extends AutoCloseable {
         return OptionalInt.empty();
     }
 
-    /** Makes the protocol's health checks, if it has any, report that the node is not serving. */
+    /**
+     * Makes the protocol's health checks, if it has any, report for good that the node is not
+     * serving.
+     */
     default void tellNotServing() {}
 
-    /** Makes the health checks report that the node is serving again. */
-    default void tellServing() {}
+    /**
+     * Makes the health checks report whether the node is {@link ServingState#isServing serving}
+     * now. Not called after {@link #tellNotServing}.
+     */
+    default void tellServing(boolean serving) {}
 
     /** Closes all connections at once, without waiting for calls. */
     void kill();

@@ -7,8 +7,6 @@ import io.quorate.server.status.OpenPorts;
 import io.quorate.server.status.ServingCheck;
 import io.quorate.server.thread.Scheduler;
 import jakarta.inject.Singleton;
-import java.util.IdentityHashMap;
-import java.util.Map;
 
 /**
  * Tells the front ends whether this node serves clients, for the health checks of their protocols.
@@ -16,7 +14,7 @@ import java.util.Map;
 @Singleton
 final class HealthReports {
 
-    /** No event tells that a leader has fallen silent. */
+    /** The engine has no event for a leader that has fallen silent. */
     private static final long PERIOD_MILLIS = 500;
 
     private final ConsensusEngine engine;
@@ -24,8 +22,7 @@ final class HealthReports {
     private final OpenPorts ports;
     private final Scheduler scheduler;
 
-    /** What each front end was told last. */
-    private final Map<KvFrontEnd, Boolean> told = new IdentityHashMap<>();
+    private boolean stopped;
 
     HealthReports(
             ConsensusEngine engine, ServingCheck check, OpenPorts ports, Scheduler scheduler) {
@@ -52,22 +49,16 @@ final class HealthReports {
     }
 
     /** Reports that the node does not serve, for good. */
-    void stop() {
+    synchronized void stop() {
+        stopped = true;
         check.stop();
-        update();
+        ports.frontEnds().forEach(KvFrontEnd::tellNotServing);
     }
 
     private synchronized void update() {
-        Boolean serves = state().isServing();
-        for (KvFrontEnd frontEnd : ports.frontEnds()) {
-            if (serves.equals(told.put(frontEnd, serves))) {
-                continue;
-            }
-            if (serves) {
-                frontEnd.tellServing();
-            } else {
-                frontEnd.tellNotServing();
-            }
+        if (!stopped) {
+            boolean serving = state().isServing();
+            ports.frontEnds().forEach(frontEnd -> frontEnd.tellServing(serving));
         }
     }
 }
