@@ -106,13 +106,15 @@ final class PeerReads {
         Iterator<Map.Entry<Long, PendingRead>> reads = quorumReads.entrySet().iterator();
         while (reads.hasNext()) {
             Map.Entry<Long, PendingRead> read = reads.next();
+            // Removing an entry of a TreeMap may overwrite it with the next one.
+            long id = read.getKey();
             PendingRead pending = read.getValue();
             if (pending.hasQuorum() && pending.newest <= decided) {
                 reads.remove();
                 if (pending.configuration.version() == current.version()) {
-                    release.at(read.getKey(), pending.newest);
+                    release.at(id, pending.newest);
                 } else {
-                    again.add(read.getKey());
+                    again.add(id);
                 }
             }
         }
