@@ -9,4 +9,5 @@ module io.quorate.simulator {
     exports io.quorate.testkit.race;
     exports io.quorate.testkit.search;
     exports io.quorate.testkit.sim;
+    exports io.quorate.testkit.submit;
 }

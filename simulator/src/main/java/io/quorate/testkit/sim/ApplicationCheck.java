@@ -123,6 +123,7 @@ final class ApplicationCheck {
                 require(expected.result().equals(results.get(i)), "result", decision);
                 require(
                         i + 1 < decisions.size()
+                                || !application.hasCanonicalSnapshots()
                                 || expected.stateDigest() == Oracle.digest(image.bytes()),
                         "state",
                         decision);

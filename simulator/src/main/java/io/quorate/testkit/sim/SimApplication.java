@@ -9,10 +9,13 @@ import java.util.Optional;
  */
 public interface SimApplication {
 
-    /**
-     * An empty state machine in memory. Equal states at equal positions must write equal snapshots.
-     */
+    /** An empty state machine in memory. */
     StateMachine newMachine();
+
+    /** Whether equal states write equal snapshots, so that replicas can be compared by them. */
+    default boolean hasCanonicalSnapshots() {
+        return true;
+    }
 
     /**
      * The next command of a client, of at most 4,000 bytes. It may never be decided.

@@ -1,0 +1,108 @@
+package io.quorate.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * {@code submit} applies each command once under all faults, and the worlds find mistakes in it.
+ */
+class SubmitSimulationTest {
+
+    private static final int WORLDS = Integer.getInteger("quorate.sim.worlds", 60);
+
+    /** The search for a mistake ends with the first world that shows it. */
+    private static final int WORLDS_FOR_A_MISTAKE = 1_000;
+
+    private static final Path SOURCES =
+            Path.of("../consensus-runtime/src/main/java/io/quorate/runtime/session");
+
+    @TempDir Path directory;
+
+    @Test
+    void everyRuleIsKept() {
+        int results = 0;
+        for (long seed = 1; seed <= WORLDS; seed++) {
+            SubmitWorlds.Run run = SubmitWorlds.run(seed);
+            assertThat(run.report().failure()).as("seed " + seed).isEmpty();
+            results += run.results();
+        }
+        assertThat(results).isGreaterThan(50 * WORLDS);
+    }
+
+    @Test
+    void aWorldDependsOnItsSeedAlone() {
+        assertThat(SubmitWorlds.run(2).report().hash())
+                .isEqualTo(SubmitWorlds.run(2).report().hash());
+    }
+
+    static Stream<PlantedMistake> mistakes() {
+        return Stream.of(
+                new PlantedMistake(
+                        "a retry is executed again",
+                        "Deduplicator",
+                        "if (known != null) { return known; }",
+                        "if (known != null) { execute(new Decision(decision.position(), 1, call.command()), state); return known; }"),
+                new PlantedMistake(
+                        "a late duplicate of an acknowledged command is executed",
+                        "Deduplicator",
+                        "return Outcome.retry(\"the command was already acknowledged\").encode();",
+                        "return execute(new Decision(decision.position(), 1, call.command()), state);"),
+                new PlantedMistake(
+                        "a snapshot forgets the outcomes",
+                        "Deduplicator",
+                        "session.forEachOutcome(",
+                        "if (session.id() < 0) session.forEachOutcome("),
+                new PlantedMistake(
+                        "a snapshot forgets the keys",
+                        "Deduplicator",
+                        "keys.copy();",
+                        "List.of();"),
+                new PlantedMistake(
+                        "a state on disk does not get the outcomes",
+                        "Deduplicator",
+                        "rows.putOutcome(call.session(), call.sequence(), outcome);",
+                        ""),
+                new PlantedMistake(
+                        "a key is forgotten at once",
+                        "IdempotencyKeys",
+                        "nowMillis + key.lifetimeMillis()",
+                        "nowMillis"),
+                new PlantedMistake(
+                        "a command in flight is acknowledged",
+                        "ClientSession",
+                        "while (floor < last && inFlight.get(floor + 1) == null)",
+                        "while (floor < sequence)"),
+                new PlantedMistake(
+                        "a retry gets a new sequence number",
+                        "Submitter",
+                        "sendCall(open, sequence, submission, view, actions);",
+                        "open.remove(sequence); queue.addFirst(submission);"),
+                new PlantedMistake(
+                        "a timeout is reported as a refusal",
+                        "Submission",
+                        "new ConsensusError.Timeout(timeout)",
+                        "new ConsensusError.Closed()"),
+                new PlantedMistake(
+                        "a node trusts its own clock",
+                        "PeerClocks",
+                        "OptionalLong.of(time.getAsLong())",
+                        "OptionalLong.of(readings.ownMillis())"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("mistakes")
+    void aPlantedMistakeIsFound(PlantedMistake mistake) throws Exception {
+        Optional<String> found =
+                MistakenClasses.with(mistake, SOURCES, directory)
+                        .firstFailure(SubmitWorlds.class, WORLDS_FOR_A_MISTAKE);
+        System.out.println(mistake.name() + ": " + found.orElse("NOT FOUND"));
+        assertThat(found).isPresent();
+    }
+}

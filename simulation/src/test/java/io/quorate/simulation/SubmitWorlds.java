@@ -1,0 +1,161 @@
+package io.quorate.simulation;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Codec;
+import io.quorate.api.Decision;
+import io.quorate.api.DurableStateMachine;
+import io.quorate.api.StateSnapshot;
+import io.quorate.api.TypedStateMachine;
+import io.quorate.testkit.sim.SimRandom;
+import io.quorate.testkit.sim.SimReport;
+import io.quorate.testkit.sim.SimRequest;
+import io.quorate.testkit.sim.Simulation;
+import io.quorate.testkit.submit.StateMachineCheck;
+import io.quorate.testkit.submit.SubmitWorld;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+
+/**
+ * Worlds with {@code submit}: states in memory and on disk, all engines, and changes between them.
+ */
+public final class SubmitWorlds {
+
+    /** A hash of all commands, in their order. */
+    static final class Chain extends TypedStateMachine<Long, Long> {
+        private long hash;
+
+        Chain() {
+            super(Codec.LONG, Codec.LONG);
+        }
+
+        @Override
+        protected Long execute(Long command) {
+            hash = 31 * hash + command;
+            return hash;
+        }
+
+        @Override
+        protected void save(DataOutputStream out) throws IOException {
+            out.writeLong(hash);
+        }
+
+        @Override
+        protected void load(DataInputStream in) throws IOException {
+            hash = in.readLong();
+        }
+    }
+
+    /** The same, storing the rows of sessions itself. */
+    static final class DurableChain implements DurableStateMachine {
+        private final Map<Bytes, Bytes> rows = new TreeMap<>();
+        private long hash;
+        private long position;
+
+        @Override
+        public Bytes execute(Decision decision) {
+            hash = 31 * hash + Codec.LONG.decode(decision.command());
+            return Codec.LONG.encode(hash);
+        }
+
+        @Override
+        public void commit(long newPosition, Map<Bytes, Optional<Bytes>> sessionRows) {
+            sessionRows.forEach(
+                    (key, value) -> rows.compute(key, (same, old) -> value.orElse(null)));
+            position = newPosition;
+        }
+
+        @Override
+        public Map<Bytes, Bytes> sessionRows() {
+            return rows;
+        }
+
+        @Override
+        public long lastApplied() {
+            return position;
+        }
+
+        @Override
+        public StateSnapshot prepareSnapshot() {
+            return new Copy(position, hash, new TreeMap<>(rows));
+        }
+
+        @Override
+        public void restore(long restored, InputStream snapshot) throws IOException {
+            DataInputStream in = new DataInputStream(snapshot);
+            hash = in.readLong();
+            rows.clear();
+            for (int left = in.readInt(); left > 0; left--) {
+                rows.put(
+                        Bytes.wrap(in.readNBytes(in.readInt())),
+                        Bytes.wrap(in.readNBytes(in.readInt())));
+            }
+            position = restored;
+        }
+
+        @Override
+        public void close() {}
+    }
+
+    private record Copy(long position, long hash, Map<Bytes, Bytes> rows) implements StateSnapshot {
+        @Override
+        public void writeTo(OutputStream snapshot) throws IOException {
+            DataOutputStream out = new DataOutputStream(snapshot);
+            out.writeLong(hash);
+            out.writeInt(rows.size());
+            for (Map.Entry<Bytes, Bytes> row : rows.entrySet()) {
+                for (Bytes part : List.of(row.getKey(), row.getValue())) {
+                    out.writeInt(part.size());
+                    part.writeTo(out);
+                }
+            }
+        }
+
+        @Override
+        public void close() {}
+    }
+
+    /** The outcome of one world, and the number of results that its clients received. */
+    record Run(SimReport report, int results) {}
+
+    private SubmitWorlds() {}
+
+    /** Runs worlds until one breaks a rule, and says which. */
+    public static Optional<String> firstFailure(int worlds) {
+        return LongStream.rangeClosed(1, worlds)
+                .mapToObj(
+                        seed ->
+                                run(seed)
+                                        .report
+                                        .failure()
+                                        .map(rule -> "seed " + seed + ", " + rule))
+                .flatMap(Optional::stream)
+                .findFirst();
+    }
+
+    static Run run(long seed) {
+        SimRandom random = new SimRandom(seed).split("kind");
+        StateMachineCheck<?> check =
+                random.chance(0.5)
+                        ? StateMachineCheck.of(Chain::new, Random::nextLong)
+                        : StateMachineCheck.ofBytes(
+                                        DurableChain::new,
+                                        drawn -> Codec.LONG.encode(drawn.nextLong()))
+                                .comparing(chain -> chain.hash);
+        Simulation<?> simulation =
+                random.chance(0.25)
+                        ? EngineChangeWorlds.of(seed, EngineChangeWorlds.changes(seed))
+                        : EngineChangeWorlds.first(seed).simulation(seed, SimRequest.ANY);
+        try (SubmitWorld world = check.world(seed)) {
+            return new Run(simulation.running(() -> world).run(seed), world.results());
+        }
+    }
+}

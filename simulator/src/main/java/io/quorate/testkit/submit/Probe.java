@@ -1,0 +1,128 @@
+package io.quorate.testkit.submit;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Decision;
+import io.quorate.api.DurableStateMachine;
+import io.quorate.api.StateMachine;
+import io.quorate.api.StateSnapshot;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Wraps an application's state machine, and reports each command that it applies to {@link
+ * Executions}.
+ */
+class Probe<S extends StateMachine> implements StateMachine {
+
+    private final Subject<S> subject;
+    private final S machine;
+    private final Executions executions;
+    private final @Nullable SnapshotCheck<S> snapshots;
+
+    /**
+     * @param snapshots checks a snapshot before each command; null for no such check
+     */
+    private Probe(
+            Subject<S> subject,
+            S machine,
+            Executions executions,
+            @Nullable SnapshotCheck<S> snapshots) {
+        this.subject = subject;
+        this.machine = machine;
+        this.executions = executions;
+        this.snapshots = snapshots;
+    }
+
+    static <S extends StateMachine> Probe<S> of(
+            Subject<S> subject, Executions executions, @Nullable SnapshotCheck<S> snapshots) {
+        S machine = subject.machines().get();
+        return machine instanceof DurableStateMachine durable
+                ? new Durable<>(subject, machine, durable, executions, snapshots)
+                : new Probe<>(subject, machine, executions, snapshots);
+    }
+
+    @Override
+    public List<Bytes> apply(List<Decision> decisions) {
+        return decisions.stream().map(this::applyOne).toList();
+    }
+
+    final Bytes applyOne(Decision numbered) {
+        Bytes command = numbered.command();
+        List<Decision> decision =
+                List.of(
+                        new Decision(
+                                numbered.position(),
+                                numbered.epoch(),
+                                command.slice(Integer.BYTES, command.size())));
+        Bytes result =
+                snapshots == null || machine.lastApplied() == 0
+                        ? machine.apply(decision).get(0)
+                        : snapshots.around(machine, () -> machine.apply(decision).get(0));
+        executions.add(
+                command.asByteBuffer().getInt(),
+                new Executions.Execution(numbered.position(), result, subject.stateOf(machine)));
+        return result;
+    }
+
+    @Override
+    public long lastApplied() {
+        return machine.lastApplied();
+    }
+
+    @Override
+    public void skipTo(long position) {
+        machine.skipTo(position);
+    }
+
+    @Override
+    public StateSnapshot prepareSnapshot() {
+        return machine.prepareSnapshot();
+    }
+
+    @Override
+    public void restore(long position, InputStream in) throws IOException {
+        machine.restore(position, in);
+    }
+
+    @Override
+    public void close() {
+        machine.close();
+    }
+
+    /**
+     * Commits each command at once, to see its effect. Simulated crashes keep only whole batches.
+     */
+    private static final class Durable<S extends StateMachine> extends Probe<S>
+            implements DurableStateMachine {
+        private final DurableStateMachine durable;
+
+        Durable(
+                Subject<S> subject,
+                S machine,
+                DurableStateMachine durable,
+                Executions executions,
+                @Nullable SnapshotCheck<S> snapshots) {
+            super(subject, machine, executions, snapshots);
+            this.durable = durable;
+        }
+
+        @Override
+        public Bytes execute(Decision decision) {
+            return applyOne(decision);
+        }
+
+        @Override
+        public void commit(long position, Map<Bytes, Optional<Bytes>> sessionRows) {
+            durable.commit(position, sessionRows);
+        }
+
+        @Override
+        public Map<Bytes, Bytes> sessionRows() {
+            return durable.sessionRows();
+        }
+    }
+}

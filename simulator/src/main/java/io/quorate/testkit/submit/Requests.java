@@ -1,0 +1,72 @@
+package io.quorate.testkit.submit;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.ConsensusError;
+import io.quorate.testkit.sim.SimRandom;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The requests of one world's clients, and the rules for their outcomes. */
+final class Requests {
+
+    private static final double KEYED_SHARE = 0.3;
+    private static final double REPEATED_SHARE = 0.2;
+
+    /**
+     * @param key null if the request has no idempotency key
+     */
+    record Request(int number, @Nullable String key, Bytes command) {}
+
+    private final Subject<?> subject;
+    private final Executions executions;
+    private final boolean usesKeys;
+    private final List<Request> keyed = new ArrayList<>();
+    private int count;
+    private int results;
+    private long acknowledged;
+
+    Requests(Subject<?> subject, Executions executions, boolean usesKeys) {
+        this.subject = subject;
+        this.executions = executions;
+        this.usesKeys = usesKeys;
+    }
+
+    /** A new request, or an earlier one with a key, whatever became of it. */
+    Request next(SimRandom random) {
+        if (!keyed.isEmpty() && random.chance(REPEATED_SHARE)) {
+            return keyed.get(random.below(keyed.size()));
+        }
+        count++;
+        boolean hasKey = usesKeys && random.chance(KEYED_SHARE);
+        Request request =
+                new Request(count, hasKey ? "key-" + count : null, subject.command(count, random));
+        if (hasKey) {
+            keyed.add(request);
+        }
+        return request;
+    }
+
+    /** The highest position whose result a client has received; 0 if there is none. */
+    long acknowledged() {
+        return acknowledged;
+    }
+
+    int results() {
+        return results;
+    }
+
+    void onResult(Request request, Bytes result) {
+        results++;
+        acknowledged = Math.max(acknowledged, executions.onResult(request.number, result));
+    }
+
+    void onError(Request request, ConsensusError error) {
+        boolean isUnknown =
+                error instanceof ConsensusError.Timeout
+                        || error instanceof ConsensusError.LeadershipLost;
+        if (!isUnknown && request.key == null) {
+            executions.onRefused(request.number);
+        }
+    }
+}

@@ -1,0 +1,58 @@
+package io.quorate.testkit.submit;
+
+import io.quorate.api.StateMachine;
+import io.quorate.api.StateSnapshot;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Restores snapshots of a state machine into another one, and compares the two states. */
+final class SnapshotCheck<S extends StateMachine> implements AutoCloseable {
+
+    private final Subject<S> subject;
+    private final Consumer<String> violations;
+
+    /** Never emptied, so that a restore must also replace what an earlier one left. */
+    private final S copy;
+
+    SnapshotCheck(Subject<S> subject, Consumer<String> violations) {
+        this.subject = subject;
+        this.violations = violations;
+        this.copy = subject.machines().get();
+    }
+
+    /**
+     * Runs a change between capturing a snapshot and writing it, as a replica may.
+     *
+     * @return the result of the change
+     */
+    <T> T around(S machine, Supplier<T> change) {
+        StateFields before = subject.stateOf(machine);
+        try (StateSnapshot snapshot = machine.prepareSnapshot()) {
+            T result = change.get();
+            ByteArrayOutputStream out = new ByteArrayOutputStream();
+            snapshot.writeTo(out);
+            copy.restore(snapshot.position(), new ByteArrayInputStream(out.toByteArray()));
+            before.differenceTo(subject.stateOf(copy))
+                    .ifPresent(
+                            text ->
+                                    violations.accept(
+                                            "the snapshot at position "
+                                                    + snapshot.position()
+                                                    + " does not restore the state: "
+                                                    + text));
+            return result;
+        } catch (IOException e) {
+            violations.accept("a snapshot cannot be written or restored: " + e);
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public void close() {
+        copy.close();
+    }
+}

@@ -1,0 +1,179 @@
+package io.quorate.testkit.submit;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.TypedStateMachine;
+import java.lang.reflect.Array;
+import java.lang.reflect.Field;
+import java.lang.reflect.InaccessibleObjectException;
+import java.lang.reflect.Modifier;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The contents of an object, as text for each of its fields, to compare states without their help.
+ * Sets and maps count without their order. Static and transient fields do not count, nor do objects
+ * of the JDK that have no value, such as locks.
+ */
+record StateFields(SortedMap<String, String> byName) {
+
+    private static final int SHOWN_MAX = 120;
+
+    static StateFields of(Object state) {
+        SortedMap<String, String> byName = new TreeMap<>();
+        Set<Object> path = Collections.newSetFromMap(new IdentityHashMap<>());
+        if (isOfJdk(state.getClass())) {
+            byName.put("value", text(state, path));
+        } else {
+            path.add(state);
+            addFields(state, byName, path);
+        }
+        return new StateFields(byName);
+    }
+
+    /** Describes the first field in which the other state differs. */
+    Optional<String> differenceTo(StateFields other) {
+        return byName.keySet().stream()
+                .filter(name -> !Objects.equals(byName.get(name), other.byName.get(name)))
+                .findFirst()
+                .map(
+                        name ->
+                                "field '"
+                                        + name
+                                        + "' is "
+                                        + other.shown(name)
+                                        + " instead of "
+                                        + shown(name));
+    }
+
+    private String shown(String name) {
+        String text = byName.getOrDefault(name, "missing");
+        return text.length() <= SHOWN_MAX ? text : text.substring(0, SHOWN_MAX) + "…";
+    }
+
+    private static boolean isOfJdk(Class<?> type) {
+        ClassLoader loader = type.getClassLoader();
+        return type.isArray()
+                || loader == null
+                || loader.equals(ClassLoader.getPlatformClassLoader());
+    }
+
+    private static void addFields(Object object, Map<String, String> byName, Set<Object> path) {
+        for (Class<?> type = object.getClass();
+                !isOfJdk(type) && type != TypedStateMachine.class;
+                type = type.getSuperclass()) {
+            for (Field field : type.getDeclaredFields()) {
+                int modifiers = field.getModifiers();
+                if (!Modifier.isStatic(modifiers)
+                        && !Modifier.isTransient(modifiers)
+                        && !field.isSynthetic()) {
+                    byName.putIfAbsent(field.getName(), text(read(field, object), path));
+                }
+            }
+        }
+    }
+
+    private static @Nullable Object read(Field field, Object object) {
+        try {
+            field.setAccessible(true);
+            return field.get(object);
+        } catch (IllegalAccessException | InaccessibleObjectException e) {
+            throw new IllegalArgumentException(
+                    field + " cannot be read; open its package, or name the state with 'comparing'",
+                    e);
+        }
+    }
+
+    /**
+     * @param path the objects that contain this one, to end cycles
+     */
+    private static String text(@Nullable Object value, Set<Object> path) {
+        if (value == null) {
+            return "null";
+        }
+        if (!path.add(value)) {
+            return "(cycle)";
+        }
+        String text = contents(value, path);
+        path.remove(value);
+        return text;
+    }
+
+    private static String contents(Object value, Set<Object> path) {
+        if (value instanceof Bytes bytes) {
+            return bytes.toHex();
+        }
+        if (value instanceof Map<?, ?> map) {
+            return join(
+                    map.entrySet().stream()
+                            .map(
+                                    entry ->
+                                            text(entry.getKey(), path)
+                                                    + "="
+                                                    + text(entry.getValue(), path))
+                            .sorted());
+        }
+        if (value instanceof Collection<?> items) {
+            Stream<String> texts = items.stream().map(item -> text(item, path));
+            boolean isUnordered = items instanceof Set || items instanceof PriorityQueue;
+            return join(isUnordered ? texts.sorted() : texts);
+        }
+        if (value.getClass().isArray()) {
+            return join(
+                    IntStream.range(0, Array.getLength(value))
+                            .mapToObj(i -> text(Array.get(value, i), path)));
+        }
+        if (value instanceof Optional<?> optional) {
+            return text(optional.orElse(null), path);
+        }
+        if (value instanceof AtomicReference<?> reference) {
+            return text(reference.get(), path);
+        }
+        return isOfJdk(value.getClass()) || value instanceof Enum
+                ? textOfValue(value)
+                : textOfObject(value, path);
+    }
+
+    private static String textOfValue(Object value) {
+        String text = String.valueOf(value);
+        boolean hasNoValue =
+                value instanceof Path || text.startsWith(value.getClass().getName() + "@");
+        return hasNoValue ? "" : text;
+    }
+
+    private static String textOfObject(Object value, Set<Object> path) {
+        // Protobuf's messages cache their size and hash in fields.
+        if (isProtobuf(value.getClass())) {
+            return String.valueOf(value);
+        }
+        if (value.getClass().isSynthetic()) {
+            return "";
+        }
+        Map<String, String> fields = new TreeMap<>();
+        addFields(value, fields, path);
+        return fields.toString();
+    }
+
+    private static boolean isProtobuf(@Nullable Class<?> type) {
+        return type != null
+                && (type.getName().startsWith("com.google.protobuf.")
+                        || isProtobuf(type.getSuperclass()));
+    }
+
+    private static String join(Stream<String> texts) {
+        return texts.collect(Collectors.joining(", ", "[", "]"));
+    }
+}

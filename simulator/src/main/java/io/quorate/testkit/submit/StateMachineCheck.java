@@ -1,0 +1,130 @@
+package io.quorate.testkit.submit;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.Providers;
+import io.quorate.api.StateMachine;
+import io.quorate.api.TypedStateMachine;
+import io.quorate.testkit.sim.SimRequest;
+import io.quorate.testkit.sim.SimulatedEngine;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.ServiceLoader;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Runs three replicas of an application's state machine in the simulator, under crashes, partitions
+ * and lost messages. It needs {@code simulator-raft} or {@code simulator-paxos} on the class path.
+ *
+ * <pre>{@code
+ * StateMachineCheck.of(Counter::new, random -> random.nextLong(100)).check();
+ * }</pre>
+ *
+ * <p>The check fails if replicas differ in a result or a field after the same commands, or a
+ * snapshot does not restore every field. Mark fields that are not part of the state {@code
+ * transient}, or name the state with {@link #comparing}. Commands may have up to 3,900 bytes.
+ *
+ * @param <S> the state machine's class
+ */
+public final class StateMachineCheck<S extends StateMachine> {
+
+    private static final int DEFAULT_WORLDS = 10;
+    private static final int COMMAND_BYTES_MAX = 3_900;
+    private static final SimRequest THREE_NODES = new SimRequest(3, null, null);
+
+    private final Subject<S> subject;
+
+    private StateMachineCheck(Subject<S> subject) {
+        this.subject = subject;
+    }
+
+    /**
+     * A check of a typed state machine.
+     *
+     * @param machines creates an empty state machine, for each boot of a replica
+     * @param commands draws a command, using only the given generator
+     */
+    public static <C, S extends TypedStateMachine<C, ?>> StateMachineCheck<S> of(
+            Supplier<S> machines, Function<Random, ? extends C> commands) {
+        S encoder = machines.get();
+        return ofBytes(machines, random -> encoder.encodeCommand(commands.apply(random)));
+    }
+
+    /**
+     * A check of any state machine, as {@link #of}. A state on disk needs a new folder for each
+     * machine, and {@link #comparing}.
+     */
+    public static <S extends StateMachine> StateMachineCheck<S> ofBytes(
+            Supplier<S> machines, Function<Random, Bytes> commands) {
+        return new StateMachineCheck<>(
+                new Subject<>(
+                        machines,
+                        machine -> machine,
+                        commands.andThen(StateMachineCheck::checkSize)));
+    }
+
+    private static Bytes checkSize(Bytes command) {
+        if (command.size() > COMMAND_BYTES_MAX) {
+            throw new ConsensusError.TooLarge(
+                            "a simulated command", command.size(), COMMAND_BYTES_MAX)
+                    .asException();
+        }
+        return command;
+    }
+
+    /**
+     * Returns this check, comparing what {@code view} returns instead of the state machine's
+     * fields.
+     */
+    public StateMachineCheck<S> comparing(Function<? super S, ?> view) {
+        return new StateMachineCheck<>(new Subject<>(subject.machines(), view, subject.commands()));
+    }
+
+    /** Runs ten worlds; see {@link #check(long, int)}. */
+    public void check() {
+        check(1, DEFAULT_WORLDS);
+    }
+
+    /**
+     * Runs the worlds of {@code count} seeds from {@code firstSeed} on, taking the engines in turn.
+     *
+     * @throws AssertionError at the first world that breaks a rule, with its seed and the rule
+     */
+    public void check(long firstSeed, int count) {
+        if (count < 1) {
+            throw new IllegalArgumentException(
+                    "a check of " + count + " worlds proves nothing; it needs at least 1");
+        }
+        List<SimulatedEngine> engines = engines();
+        for (long seed = firstSeed; seed < firstSeed + count; seed++) {
+            SimulatedEngine engine = engines.get(Math.floorMod(seed, engines.size()));
+            try (SubmitWorld world = world(seed)) {
+                Optional<String> failure =
+                        engine.simulation(seed, THREE_NODES)
+                                .running(() -> world)
+                                .run(seed)
+                                .failure();
+                if (failure.isPresent()) {
+                    throw new AssertionError("seed " + seed + ": " + failure.get());
+                }
+            }
+        }
+    }
+
+    private static List<SimulatedEngine> engines() {
+        List<SimulatedEngine> engines =
+                Providers.load("simulated engine", ServiceLoader.load(SimulatedEngine.class)).all();
+        if (engines.isEmpty()) {
+            throw new IllegalStateException(
+                    "no engine can be simulated; add simulator-raft or simulator-paxos to the tests' dependencies");
+        }
+        return engines;
+    }
+
+    /** The application of one world, to run it in a {@link Simulation} of one's own. */
+    public SubmitWorld world(long seed) {
+        return new SubmitWorld(subject, seed);
+    }
+}

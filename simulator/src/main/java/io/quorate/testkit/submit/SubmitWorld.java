@@ -1,0 +1,142 @@
+package io.quorate.testkit.submit;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.EngineContext;
+import io.quorate.api.EngineLimits;
+import io.quorate.api.Membership;
+import io.quorate.api.StateMachine;
+import io.quorate.api.SubmitLimits;
+import io.quorate.runtime.session.ReplicaSessions;
+import io.quorate.testkit.sim.SimHost;
+import io.quorate.testkit.sim.SimRandom;
+import io.quorate.testkit.sim.SimServer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One simulated world whose clients submit commands at all nodes. Get it from {@link
+ * StateMachineCheck#world}, pass it to {@link Simulation#running}, and close it afterwards.
+ *
+ * <p>Depending on the seed, the third node's wall clock is days ahead, or all clocks jump ahead so
+ * that the sessions expire.
+ */
+public final class SubmitWorld implements SimServer, AutoCloseable {
+
+    private static final long START_MILLIS = 1_700_000_000_000L;
+    private static final long JUMP_MILLIS = TimeUnit.DAYS.toMillis(2);
+    private static final long JUMP_AT_MILLIS = 2_000;
+    private static final EngineLimits ENGINE_LIMITS =
+            new EngineLimits(4_000, 256, 1 << 20, 256, Duration.ofSeconds(2));
+    private static final SubmitLimits LIMITS =
+            SubmitLimits.DEFAULT.withTimeout(Duration.ofSeconds(2));
+
+    private enum Clocks {
+        RIGHT,
+        THIRD_AHEAD,
+        ALL_JUMP
+    }
+
+    private final Subject<?> subject;
+    private final Clocks clocks;
+    private final Executions executions = new Executions(this::fail);
+    private final Requests requests;
+    private final List<SubmittingProcess> processes = new ArrayList<>();
+    private final List<Runnable> closers = new ArrayList<>();
+    private @Nullable SimHost anyHost;
+
+    SubmitWorld(Subject<?> subject, long seed) {
+        this.subject = subject;
+        this.clocks =
+                Clocks.values()[new SimRandom(seed).split("clocks").below(Clocks.values().length)];
+        // Keys expire in the jump, so a repeated request would rightly be applied again.
+        this.requests = new Requests(subject, executions, clocks != Clocks.ALL_JUMP);
+    }
+
+    private void fail(String rule) {
+        Objects.requireNonNull(anyHost).fail(rule);
+    }
+
+    @Override
+    public StateMachine newMachine() {
+        return ReplicaSessions.withSessions(probeWithSnapshots(subject));
+    }
+
+    private <S extends StateMachine> StateMachine probeWithSnapshots(Subject<S> typed) {
+        SnapshotCheck<S> snapshots = new SnapshotCheck<>(typed, this::fail);
+        closers.add(snapshots::close);
+        return owned(Probe.of(typed, executions, snapshots));
+    }
+
+    private StateMachine owned(StateMachine machine) {
+        closers.add(machine::close);
+        return machine;
+    }
+
+    @Override
+    public Instance boot(SimHost host) {
+        anyHost = host;
+        EngineContext context =
+                host.context(owned(Probe.of(subject, executions, null)), ENGINE_LIMITS);
+        SubmittingProcess process =
+                new SubmittingProcess(
+                        host,
+                        new ReplicaSessions(context, LIMITS, host.lanes(), () -> wallMillis(host)),
+                        requests);
+        processes.add(process);
+        return process;
+    }
+
+    private long wallMillis(SimHost host) {
+        boolean isAhead =
+                switch (clocks) {
+                    case RIGHT -> false;
+                    case THIRD_AHEAD -> host.id().value() == 3;
+                    case ALL_JUMP -> host.worldMillis() >= JUMP_AT_MILLIS;
+                };
+        return START_MILLIS + host.worldMillis() + (isAhead ? JUMP_MILLIS : 0);
+    }
+
+    @Override
+    public boolean hasCanonicalSnapshots() {
+        return false;
+    }
+
+    @Override
+    public Bytes command(SimRandom random, long nowMillis) {
+        return subject.command(Executions.PROPOSED, random);
+    }
+
+    @Override
+    public Optional<String> decided(Bytes command, Bytes result) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<String> pendingGoal() {
+        return processes.stream()
+                .flatMap(process -> process.members().stream())
+                .max(Comparator.comparingLong(Membership::version))
+                .flatMap(
+                        members ->
+                                processes.stream()
+                                        .flatMap(process -> process.pendingGoal(members).stream())
+                                        .findFirst());
+    }
+
+    /** The number of submitted commands whose results have reached their clients. */
+    public int results() {
+        return requests.results();
+    }
+
+    /** Closes the application's state machines. */
+    @Override
+    public void close() {
+        closers.forEach(Runnable::run);
+    }
+}

@@ -1,0 +1,130 @@
+package io.quorate.testkit.submit;
+
+import io.quorate.api.ConsensusEngine;
+import io.quorate.api.ConsensusException;
+import io.quorate.api.Membership;
+import io.quorate.api.ReadMode;
+import io.quorate.api.ReadResult;
+import io.quorate.api.StateMachine;
+import io.quorate.runtime.session.ReplicaSessions;
+import io.quorate.testkit.sim.SimHost;
+import io.quorate.testkit.sim.SimRandom;
+import io.quorate.testkit.sim.SimServer;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One process with real sessions, and a client that submits and reads there. After the faults have
+ * stopped, the client continues until one command has succeeded.
+ */
+final class SubmittingProcess implements SimServer.Instance {
+
+    private static final long THINK_NANOS = 40_000_000;
+    private static final int BURST_MAX = 4;
+    private static final double READ_SHARE = 0.2;
+
+    private final SimHost host;
+    private final ReplicaSessions sessions;
+    private final Requests requests;
+    private final SimRandom random;
+    private @Nullable ConsensusEngine engine;
+    private int pending;
+    private boolean isSatisfied;
+
+    SubmittingProcess(SimHost host, ReplicaSessions sessions, Requests requests) {
+        this.host = host;
+        this.sessions = sessions;
+        this.requests = requests;
+        this.random = host.random("client");
+    }
+
+    @Override
+    public StateMachine machine() {
+        return sessions.stateMachine();
+    }
+
+    @Override
+    public void start(ConsensusEngine started) {
+        engine = started;
+        sessions.start(started);
+        act();
+    }
+
+    private void act() {
+        if (isSatisfied) {
+            return;
+        }
+        host.after(random.exponential(THINK_NANOS), this::act);
+        if (host.haveFaultsStopped()) {
+            if (pending == 0 && !isExcused()) {
+                submit();
+            }
+        } else if (random.chance(READ_SHARE)) {
+            read();
+        } else {
+            for (long left = random.between(1, BURST_MAX); left > 0; left--) {
+                submit();
+            }
+        }
+    }
+
+    private void submit() {
+        Requests.Request request = requests.next(random);
+        boolean isLast = host.haveFaultsStopped();
+        pending++;
+        sessions.submit(request.key(), request.command())
+                .whenComplete(
+                        (result, failure) -> {
+                            pending--;
+                            if (failure == null) {
+                                requests.onResult(request, result);
+                                isSatisfied |= isLast;
+                            } else if (failure instanceof ConsensusException known) {
+                                requests.onError(request, known.error());
+                            } else {
+                                host.fail("request " + request.number() + " fails with " + failure);
+                            }
+                        });
+    }
+
+    private void read() {
+        long floor = requests.acknowledged();
+        pending++;
+        sessions.read(ReadMode.LINEARIZABLE)
+                .thenAccept(
+                        result -> {
+                            pending--;
+                            if (result instanceof ReadResult.Ready
+                                    && machine().lastApplied() < floor) {
+                                host.fail(
+                                        "node "
+                                                + host.id()
+                                                + " reads a state without the result at position "
+                                                + floor);
+                            }
+                        });
+    }
+
+    /** Whether submit cannot work: a group with history needs every member for its first one. */
+    private boolean isExcused() {
+        return host.isAnyNodeLost() && requests.acknowledged() == 0;
+    }
+
+    /** The members as this process knows them; empty unless it runs. */
+    Optional<Membership> members() {
+        return host.isDead()
+                ? Optional.empty()
+                : Optional.ofNullable(engine).map(running -> running.status().membership());
+    }
+
+    /** What this process has yet to achieve, if it runs and is one of the members. */
+    Optional<String> pendingGoal(Membership members) {
+        boolean isDone = (isSatisfied || isExcused()) && pending == 0;
+        return host.isDead() || isDone || !members.contains(host.id())
+                ? Optional.empty()
+                : Optional.of(
+                        "a submit succeeds at node "
+                                + host.id()
+                                + ", and all its requests complete");
+    }
+}
