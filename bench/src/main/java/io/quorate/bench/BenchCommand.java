@@ -21,13 +21,14 @@ import picocli.CommandLine.Mixin;
         description = {
             "Measures clusters of engines, transports and storages side by side, interleaved over"
                     + " rounds, and reports which differences are larger than the noise.",
-            "State machines return each command as its result; proposals are made at the leader."
+            "State machines return each command as its result; by default, they are proposed at the leader."
         },
         exitCodeList = {"0:measured", "1:an operation or a cluster failed", "2:wrong usage"},
         footer = {
             "  quorate bench --engines raft,paxos --outstanding 64,256",
             "  quorate bench --engines raft --transports inmemory,grpc,thrift --storage memory,wal",
             "  quorate bench --engines raft,raft --rounds 5     (there should be no difference)",
+            "  quorate bench --engines raft --outstanding 256 --writes propose,submit,forward",
             "  quorate bench --engines mock --rates 1000,5000 --json out.json",
             "  quorate bench --engines raft,paxos --storage wal --processes --report out.html",
             "  quorate bench server",

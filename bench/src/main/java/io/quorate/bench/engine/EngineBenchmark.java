@@ -11,6 +11,7 @@ import io.quorate.bench.throughput.ClusterReport;
 import io.quorate.bench.throughput.Combination;
 import io.quorate.bench.throughput.Workload;
 import io.quorate.bench.throughput.WorkloadTarget;
+import io.quorate.bench.throughput.Write;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,11 +19,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Starts clusters of {@link Replica}s for the {@link ClusterBenchmark}, and proposes at their
- * leaders.
- */
+/** Starts clusters of {@link Replica}s for the {@link ClusterBenchmark}, and writes to them. */
 public final class EngineBenchmark {
 
     private static final Duration IN_PROCESS_TIMEOUT = Duration.ofSeconds(30);
@@ -54,41 +53,47 @@ public final class EngineBenchmark {
         Cluster<Replica> cluster = new Cluster<>(parts.toString(), replicas, timeout);
         cluster.start();
         return new ClusterBenchmark.Subject(
-                cluster, workload -> new LeaderTarget(cluster, workload));
+                cluster, workload -> new ReplicaTarget(cluster, workload));
     }
 
-    /** Sends every operation to the leader, which it looks up again after a failure. */
-    private static final class LeaderTarget extends WorkloadTarget {
-
+    /** Sends every operation to the leader or to one follower, chosen again after a failure. */
+    private static final class ReplicaTarget extends WorkloadTarget {
         private final Cluster<Replica> cluster;
         private final Bytes command;
-        private volatile Replica leader;
+        private final @Nullable Write write;
+        private volatile Replica replica;
 
-        LeaderTarget(Cluster<Replica> cluster, Workload workload) {
+        ReplicaTarget(Cluster<Replica> cluster, Workload workload) {
             super(cluster, workload);
             this.cluster = cluster;
             this.command = Bytes.wrap(new byte[workload.size()]);
-            this.leader = cluster.nodes().get(0);
+            this.write = workload.write();
+            this.replica = cluster.nodes().get(0);
         }
 
         @Override
         public void awaitReady() throws InterruptedException {
-            leader = cluster.awaitLeader();
+            Replica leader = cluster.awaitLeader();
+            List<Replica> nodes = cluster.nodes();
+            replica =
+                    write == Write.FORWARD
+                            ? nodes.get((nodes.indexOf(leader) + 1) % nodes.size())
+                            : leader;
         }
 
         @Override
         protected CompletableFuture<Outcome> read() {
-            return leader.read();
+            return replica.read();
         }
 
         @Override
         protected CompletableFuture<Outcome> write() {
-            return leader.propose(command);
+            return write == Write.PROPOSE ? replica.propose(command) : replica.submit(command);
         }
 
         @Override
         public void flush() {
-            leader.flush();
+            replica.flush();
         }
     }
 }

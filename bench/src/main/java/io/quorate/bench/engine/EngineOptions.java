@@ -7,6 +7,7 @@ import io.quorate.bench.command.Durations;
 import io.quorate.bench.throughput.ClusterOptions;
 import io.quorate.bench.throughput.Combination;
 import io.quorate.bench.throughput.Workload;
+import io.quorate.bench.throughput.Write;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -71,12 +72,20 @@ public final class EngineOptions extends ClusterOptions {
     private List<Integer> reads = List.of(0);
 
     @Option(
+            names = "--writes",
+            split = ",",
+            paramLabel = "KIND",
+            description =
+                    "propose or submit at the leader, or forward: submit at a follower (default: ${DEFAULT-VALUE}).")
+    private List<Write> writes = List.of(Write.PROPOSE);
+
+    @Option(
             names = "--warm-up",
             paramLabel = "S",
             converter = Durations.Seconds.class,
             description =
                     "How long a cluster may take until its rate is flat"
-                            + " (default: 10, with --processes 30).")
+                            + " (default: 10, with --processes 30, for each kind of write).")
     private @Nullable Duration warmUpMax;
 
     @Option(
@@ -106,6 +115,10 @@ public final class EngineOptions extends ClusterOptions {
         Checks.notEmpty("--outstanding", outstanding);
         Checks.notEmpty("--reads", reads);
         Checks.allInRange("--reads", reads, 0, 100);
+        Checks.nonEmptySet("--writes", writes.stream().map(Write::toString).toList());
+        Checks.require(
+                nodes > 1 || !writes.contains(Write.FORWARD),
+                "--writes forward needs a follower; raise --nodes");
         checkLoads(outstanding, nodes);
         Checks.writableFolder("--dir", directory);
         engines.forEach(Providers.engines()::named);
@@ -132,17 +145,21 @@ public final class EngineOptions extends ClusterOptions {
                 rates.forEach(rate -> all.add(Workload.open(size, rate).withReads(percent)));
             }
         }
-        return all;
+        return all.stream().flatMap(load -> writes.stream().map(load::by)).toList();
     }
 
     @Override
     public List<Workload> warmUps() {
-        return List.of(Workload.closed(sizes.get(0), Collections.max(outstanding)));
+        return writes.stream()
+                .map(Workload.closed(sizes.get(0), Collections.max(outstanding))::by)
+                .toList();
     }
 
     @Override
     public Duration warmUpMax() {
-        return warmUpMax != null ? warmUpMax : Duration.ofSeconds(processes ? 30 : 10);
+        return warmUpMax != null
+                ? warmUpMax
+                : Duration.ofSeconds(processes ? 30 : 10).multipliedBy(writes.size());
     }
 
     @Override

@@ -18,6 +18,8 @@ final class Frame {
     /** The response to this request has a {@link NodeStatus} as JSON in its message. */
     static final byte STATUS = 3;
 
+    static final byte SUBMIT = 4;
+
     static final int HEADER_BYTES = Integer.BYTES + Long.BYTES + 1;
     static final int BUFFER_BYTES = 64 << 10;
     static final ByteBuffer EMPTY = ByteBuffer.allocate(0);

@@ -115,6 +115,11 @@ final class RemoteReplica implements Replica {
     }
 
     @Override
+    public CompletableFuture<Outcome> submit(Bytes command) {
+        return send(Frame.SUBMIT, command);
+    }
+
+    @Override
     public CompletableFuture<Outcome> read() {
         return send(Frame.READ, Bytes.EMPTY);
     }

@@ -11,6 +11,9 @@ interface Replica extends ClusterNode {
     /** Proposes a command. Completes when this replica has applied it. */
     CompletableFuture<Outcome> propose(Bytes command);
 
+    /** Submits a command. Completes with its result from the leader. */
+    CompletableFuture<Outcome> submit(Bytes command);
+
     /** Requests a linearizable read. Completes when this replica could serve it. */
     CompletableFuture<Outcome> read();
 

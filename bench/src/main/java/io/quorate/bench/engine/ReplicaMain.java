@@ -73,11 +73,8 @@ public final class ReplicaMain {
     private void receive(long request, byte kind, ByteBuffer content) {
         CompletableFuture<Outcome> outcome =
                 switch (kind) {
-                    case Frame.PROPOSE -> {
-                        byte[] command = new byte[content.remaining()];
-                        content.get(command);
-                        yield replica.propose(Bytes.wrap(command));
-                    }
+                    case Frame.PROPOSE -> replica.propose(Bytes.copyOf(content));
+                    case Frame.SUBMIT -> replica.submit(Bytes.copyOf(content));
                     case Frame.READ -> replica.read();
                     default ->
                             replica.status()

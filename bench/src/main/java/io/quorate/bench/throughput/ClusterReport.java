@@ -74,11 +74,13 @@ public record ClusterReport(
         SampleAnalysis analysis = new SampleAnalysis(samples, breakdowns, options.confidence());
         List<Summary> summaries = new ArrayList<>();
         List<Comparison> comparisons = new ArrayList<>();
+        List<Conclusion> allConclusions = new ArrayList<>(conclusions);
         List<Combination> combinations = options.combinations();
         for (Workload workload : options.workloads()) {
             for (int i = 0; i < combinations.size(); i++) {
                 Combination left = combinations.get(i);
                 analysis.summary(new Sample.Case(left, workload)).ifPresent(summaries::add);
+                analysis.costOfSubmit(workload, left).ifPresent(allConclusions::add);
                 for (Combination right : combinations.subList(i + 1, combinations.size())) {
                     comparisons.add(analysis.comparison(workload, left, right));
                 }
@@ -93,7 +95,7 @@ public record ClusterReport(
                 breakdowns,
                 summaries,
                 comparisons,
-                conclusions);
+                allConclusions);
     }
 
     /** Whether no operation and no combination failed, and every conclusion is good. */

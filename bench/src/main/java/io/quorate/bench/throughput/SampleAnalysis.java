@@ -53,6 +53,35 @@ record SampleAnalysis(List<Sample> samples, List<Breakdown> breakdowns, double c
         return new Comparison(workload, left, right, throughput, p50, p99, workload + verdict);
     }
 
+    /**
+     * Compares a workload that submits with the same one that proposes, if both ran without
+     * failures.
+     */
+    Optional<ClusterReport.Conclusion> costOfSubmit(Workload workload, Combination combination) {
+        if (workload.write() == null || workload.write() == Write.PROPOSE || !workload.isClosed()) {
+            return Optional.empty();
+        }
+        List<Sample> submits = samplesOf(new Sample.Case(combination, workload));
+        List<Sample> proposals =
+                samplesOf(new Sample.Case(combination, workload.by(Write.PROPOSE)));
+        if (proposals.isEmpty()
+                || failure(combination, submits)
+                        .or(() -> failure(combination, proposals))
+                        .isPresent()) {
+            return Optional.empty();
+        }
+        Ratio ratio = Ratio.of(submits, proposals, Sample::opsPerSecond, confidence);
+        return Optional.of(
+                new ClusterReport.Conclusion(
+                        true,
+                        combination
+                                + ", "
+                                + workload
+                                + ", throughput: "
+                                + ratio.verdict(
+                                        workload.write().toString(), Write.PROPOSE.toString())));
+    }
+
     /** Describes the breakdown or the failed operations of a combination, if it had any. */
     private Optional<String> failure(Combination combination, List<Sample> own) {
         for (Breakdown breakdown : breakdowns) {

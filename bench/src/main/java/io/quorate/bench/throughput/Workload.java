@@ -3,6 +3,7 @@ package io.quorate.bench.throughput;
 import io.quorate.bench.load.Load;
 import io.quorate.bench.load.Target;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The kind and intensity of the operations of a load on a cluster.
@@ -14,6 +15,7 @@ import java.util.function.Function;
  * @param transactions whether each write is a transaction that reads a key and writes it; only for
  *     key-value servers
  * @param connections the number of client connections that share the operations
+ * @param write how writes are made; null for key-value servers
  */
 public record Workload(
         int size,
@@ -21,14 +23,15 @@ public record Workload(
         int perSecond,
         int readPercent,
         boolean transactions,
-        int connections) {
+        int connections,
+        @Nullable Write write) {
 
     public static Workload closed(int size, int outstanding) {
-        return new Workload(size, outstanding, 0, 0, false, 1);
+        return new Workload(size, outstanding, 0, 0, false, 1, null);
     }
 
     public static Workload open(int size, int perSecond) {
-        return new Workload(size, 0, perSecond, 0, false, 1);
+        return new Workload(size, 0, perSecond, 0, false, 1, null);
     }
 
     public Workload {
@@ -41,15 +44,21 @@ public record Workload(
     }
 
     public Workload withReads(int percent) {
-        return new Workload(size, outstanding, perSecond, percent, transactions, connections);
+        return new Workload(
+                size, outstanding, perSecond, percent, transactions, connections, write);
     }
 
     public Workload withTransactions() {
-        return new Workload(size, outstanding, perSecond, readPercent, true, connections);
+        return new Workload(size, outstanding, perSecond, readPercent, true, connections, write);
     }
 
     public Workload over(int number) {
-        return new Workload(size, outstanding, perSecond, readPercent, transactions, number);
+        return new Workload(size, outstanding, perSecond, readPercent, transactions, number, write);
+    }
+
+    public Workload by(Write kind) {
+        return new Workload(
+                size, outstanding, perSecond, readPercent, transactions, connections, kind);
     }
 
     /** Prepares a target for this workload, and starts the load on it. */
@@ -70,6 +79,7 @@ public record Workload(
                 + load
                 + (connections == 1 ? "" : " over " + connections + " connections")
                 + (readPercent == 0 ? "" : ", " + readPercent + " % reads")
-                + (transactions ? ", transactions" : "");
+                + (transactions ? ", transactions" : "")
+                + (write == null || write == Write.PROPOSE ? "" : ", " + write);
     }
 }

@@ -1,0 +1,18 @@
+package io.quorate.bench.throughput;
+
+import java.util.Locale;
+
+/** How the writes of a {@link Workload} reach a bare engine. */
+public enum Write {
+    /** {@code Replica.propose} at the leader. */
+    PROPOSE,
+    /** {@code Replica.submit} at the leader. */
+    SUBMIT,
+    /** {@code Replica.submit} at a follower. */
+    FORWARD;
+
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}
