@@ -13,4 +13,7 @@ module io.quorate.api {
     uses io.quorate.api.ReplicaRuntime;
     uses io.quorate.api.StorageProvider;
     uses io.quorate.api.TransportProvider;
+
+    provides io.quorate.api.CheckpointFormat with
+            io.quorate.api.FileArchive;
 }

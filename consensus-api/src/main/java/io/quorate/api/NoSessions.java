@@ -9,6 +9,10 @@ import org.jspecify.annotations.Nullable;
 /** Passes requests straight to the engine, for a class path without a {@link ReplicaRuntime}. */
 final class NoSessions implements ReplicaRuntime.Sessions {
 
+    private static final ConsensusError MISSING =
+            new ConsensusError.Invalid(
+                    "submit and elections need the module consensus-runtime; add it to the class path of every replica");
+
     private final StateMachine stateMachine;
     private @Nullable ConsensusEngine engine;
 
@@ -28,10 +32,7 @@ final class NoSessions implements ReplicaRuntime.Sessions {
 
     @Override
     public CompletionStage<Bytes> submit(@Nullable String key, Bytes command) {
-        return CompletableFuture.failedStage(
-                new ConsensusError.Invalid(
-                                "submit needs the module consensus-runtime; add it to the class path of every replica")
-                        .asException());
+        return CompletableFuture.failedStage(MISSING.asException());
     }
 
     @Override
@@ -45,7 +46,9 @@ final class NoSessions implements ReplicaRuntime.Sessions {
     }
 
     @Override
-    public void proposeBlank() {}
+    public CompletionStage<ProposalResult> proposeBlank() {
+        return CompletableFuture.completedStage(new ProposalResult.Refused(MISSING));
+    }
 
     @Override
     public CompletionStage<Void> drain() {

@@ -192,6 +192,14 @@ public final class Replica implements AutoCloseable {
         return sessions.failure().or(() -> engine.status().failure());
     }
 
+    /**
+     * Proposes a command that the state machine does not see. Its position can serve as a fencing
+     * token.
+     */
+    CompletionStage<ProposalResult> proposeToken() {
+        return sessions.proposeBlank();
+    }
+
     /** The status of the links to all peers. */
     public List<PeerLink> links() {
         return transport.links();

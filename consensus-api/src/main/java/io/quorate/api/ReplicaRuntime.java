@@ -46,8 +46,8 @@ public interface ReplicaRuntime {
         /** As {@link ConsensusEngine#read}, but retries during an election. */
         CompletionStage<ReadResult> read(ReadMode mode);
 
-        /** Proposes a command without effect, if all members understand it. */
-        void proposeBlank();
+        /** Proposes a command that the state machine does not see, if all members understand it. */
+        CompletionStage<ProposalResult> proposeBlank();
 
         /** Refuses new commands, and completes when the submitted ones have completed. */
         CompletionStage<Void> drain();

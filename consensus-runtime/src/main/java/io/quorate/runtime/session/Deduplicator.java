@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
 /**
@@ -26,6 +27,7 @@ final class Deduplicator {
 
     private final SessionRows rows;
     private final Listener listener;
+    private final LongConsumer onBlank;
     private final SessionTable sessions = new SessionTable(SessionCommand.WINDOW_SIZE);
     private final IdempotencyKeys keys;
 
@@ -34,7 +36,11 @@ final class Deduplicator {
 
     private volatile boolean hasPlainCommands;
 
-    Deduplicator(SessionRows rows, Listener listener) {
+    /**
+     * @param onBlank receives the position of each blank command
+     */
+    Deduplicator(SessionRows rows, Listener listener, LongConsumer onBlank) {
+        this.onBlank = onBlank;
         this.rows = rows;
         this.listener = listener;
         this.keys = new IdempotencyKeys(rows);
@@ -80,9 +86,11 @@ final class Deduplicator {
             listener.onOutcome(call.session(), call.sequence(), outcome);
             return outcome;
         }
-        return command instanceof SessionCommand.Open open
-                ? open(open, decision.position()).encode()
-                : Bytes.EMPTY;
+        if (command instanceof SessionCommand.Open open) {
+            return open(open, decision.position()).encode();
+        }
+        onBlank.accept(decision.position());
+        return Bytes.EMPTY;
     }
 
     private Outcome open(SessionCommand.Open open, long id) {

@@ -41,7 +41,7 @@ final class MemorySessions implements StateMachine {
     private long lastSessionCommand;
 
     /**
-     * @param marker sets the {@link FirstSessionMarker}
+     * @param marker sets the marker {@link PositionMarker#firstSession}
      */
     MemorySessions(StateMachine state, Deduplicator deduplicator, LongConsumer marker) {
         this.state = state;

@@ -40,6 +40,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
     private final SubmitLimits limits;
     private final Lanes lanes;
     private final SubmitLink link;
+    private final PositionMarker firstBlank;
     private final Deduplicator deduplicator;
     private final PeerClocks clocks;
     private final StateMachine stateMachine;
@@ -63,12 +64,13 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
             EngineContext context, SubmitLimits limits, Lanes lanes, LongSupplier wallMillis) {
         StateMachine state = context.stateMachine();
         SessionRows rows = new SessionRows(state instanceof DurableStateMachine);
-        FirstSessionMarker marker = new FirstSessionMarker(context.storage(), context.group());
+        PositionMarker marker = PositionMarker.firstSession(context);
         this.context = context;
         this.limits = limits;
         this.lanes = lanes;
         this.link = new SubmitLink(context);
-        this.deduplicator = new Deduplicator(rows, this::onApplied);
+        this.firstBlank = PositionMarker.firstBlank(context);
+        this.deduplicator = new Deduplicator(rows, this::onApplied, firstBlank::set);
         this.clocks =
                 new PeerClocks(
                         context,
@@ -99,7 +101,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
         return wrap(
                 state,
                 rows,
-                new Deduplicator(rows, (session, sequence, outcome) -> {}),
+                new Deduplicator(rows, (session, sequence, outcome) -> {}, position -> {}),
                 position -> {});
     }
 
@@ -118,7 +120,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
     @Override
     public void start(ConsensusEngine engine) {
         SessionProposer proposer =
-                new SessionProposer(engine, deduplicator, clocks, lanes::nanoTime);
+                new SessionProposer(engine, deduplicator, firstBlank, clocks, lanes::nanoTime);
         Route route = new Route(context.self(), engine, link, clocks, proposer);
 
         running =
@@ -144,7 +146,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
             case COMMAND ->
                     running()
                             .proposer
-                            .propose(
+                            .relay(
                                     item.body(),
                                     outcome ->
                                             link.send(
@@ -220,8 +222,8 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
     }
 
     @Override
-    public void proposeBlank() {
-        running().proposer.propose(new SessionCommand.Blank().encode(), outcome -> {});
+    public CompletionStage<ProposalResult> proposeBlank() {
+        return running().proposer.propose(new SessionCommand.Blank().encode());
     }
 
     @Override

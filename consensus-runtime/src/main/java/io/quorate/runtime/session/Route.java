@@ -75,7 +75,7 @@ final class Route {
      */
     void send(NodeId leader, SubmitLink.Item command, Deduplicator.Listener listener) {
         if (isLocal(leader)) {
-            proposer.propose(
+            proposer.relay(
                     command.body(),
                     outcome -> listener.onOutcome(command.session(), command.sequence(), outcome));
         } else {

@@ -11,6 +11,8 @@ import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -24,14 +26,17 @@ final class SessionProposer {
 
     private final ConsensusEngine engine;
     private final Deduplicator deduplicator;
+    private final PositionMarker firstBlank;
     private final PeerClocks clocks;
     private final LongSupplier nanoTime;
 
     SessionProposer(
             ConsensusEngine engine,
             Deduplicator deduplicator,
+            PositionMarker firstBlank,
             PeerClocks clocks,
             LongSupplier nanoTime) {
+        this.firstBlank = firstBlank;
         this.engine = engine;
         this.deduplicator = deduplicator;
         this.clocks = clocks;
@@ -39,23 +44,32 @@ final class SessionProposer {
     }
 
     /** Proposes a command, and passes its encoded {@link Outcome} to the callback. */
-    void propose(Bytes command, Consumer<Bytes> callback) {
-        if (deduplicator.isInUse()) {
-            proposeNow(command, callback);
-            return;
+    void relay(Bytes command, Consumer<Bytes> callback) {
+        propose(command).thenAccept(result -> callback.accept(outcomeOf(result)));
+    }
+
+    CompletionStage<ProposalResult> propose(Bytes command) {
+        if (isUpgraded()) {
+            return engine.propose(command);
         }
         // After the read, the local state shows whether the group has a history or sessions.
-        engine.read(ReadMode.LINEARIZABLE)
-                .thenAccept(
+        return engine.read(ReadMode.LINEARIZABLE)
+                .thenCompose(
                         read -> {
-                            Optional<String> obstacle =
+                            Optional<ConsensusError> obstacle =
                                     read instanceof ReadResult.Refused refused
-                                            ? Optional.of(refused.error().message())
-                                            : upgradeObstacle();
-                            obstacle.ifPresentOrElse(
-                                    reason -> callback.accept(Outcome.retry(reason).encode()),
-                                    () -> proposeNow(command, callback));
+                                            ? Optional.of(refused.error())
+                                            : upgradeObstacle().map(ConsensusError.Invalid::new);
+                            return obstacle.isPresent()
+                                    ? CompletableFuture.completedStage(
+                                            new ProposalResult.Refused(obstacle.get()))
+                                    : engine.propose(command);
                         });
+    }
+
+    /** Whether the group has decided a session command before. */
+    private boolean isUpgraded() {
+        return deduplicator.isInUse() || firstBlank.isSet();
     }
 
     /**
@@ -63,7 +77,7 @@ final class SessionProposer {
      * not count: there is nothing to upgrade, and a majority must be able to begin without it.
      */
     private Optional<String> upgradeObstacle() {
-        if (deduplicator.isInUse()) {
+        if (isUpgraded()) {
             return Optional.empty();
         }
         Membership members = engine.status().membership();
@@ -76,13 +90,9 @@ final class SessionProposer {
                 .findFirst()
                 .map(
                         id ->
-                                "the group's first submit needs every member, and node "
+                                "the group's first submit or election needs every member, and node "
                                         + id
-                                        + " does not answer; start it with a version that supports submit, or remove it");
-    }
-
-    private void proposeNow(Bytes command, Consumer<Bytes> callback) {
-        engine.propose(command).thenAccept(result -> callback.accept(outcomeOf(result)));
+                                        + " does not answer; start it with a version that supports them, or remove it");
     }
 
     private static Bytes outcomeOf(ProposalResult result) {

@@ -1,0 +1,62 @@
+package io.quorate.runtime.session;
+
+import io.quorate.api.EngineContext;
+import io.quorate.api.Storage;
+import io.quorate.runtime.support.Fields;
+import java.io.DataInputStream;
+
+/** A metadata record with the position at which this replica first applied a kind of command. */
+final class PositionMarker {
+
+    /** The keys of these records lie above those of the generations' logs and chains. */
+    private static final int FIRST_SESSION_KEYS = (1 << 30) + (1 << 16);
+
+    private static final int FIRST_BLANK_KEYS = (1 << 30) + (2 << 16);
+
+    private final Storage storage;
+    private final int key;
+
+    /** 0 while there is no record. */
+    private volatile long position;
+
+    private PositionMarker(Storage storage, int key) {
+        this.storage = storage;
+        this.key = key;
+        this.position =
+                storage.note(key)
+                        .map(note -> Fields.read(note, DataInputStream::readLong))
+                        .orElse(0L);
+    }
+
+    /**
+     * From this position on, the state depends on sessions in memory. If such a state survives a
+     * restart, it has lost them, and must not continue.
+     */
+    static PositionMarker firstSession(EngineContext context) {
+        return new PositionMarker(context.storage(), FIRST_SESSION_KEYS + context.group());
+    }
+
+    /**
+     * A blank command shows that all members understand session commands, but leaves no trace in
+     * the state.
+     */
+    static PositionMarker firstBlank(EngineContext context) {
+        return new PositionMarker(context.storage(), FIRST_BLANK_KEYS + context.group());
+    }
+
+    /** Stores the position durably, unless one is stored. Only the apply thread calls this. */
+    void set(long reached) {
+        if (!isSet()) {
+            storage.putNote(key, Fields.write(out -> out.writeLong(reached)));
+            position = reached;
+        }
+    }
+
+    boolean isSet() {
+        return position != 0;
+    }
+
+    boolean isReachedBy(long applied) {
+        return isSet() && position <= applied;
+    }
+}
