@@ -70,13 +70,18 @@ final class StatusText {
             }
         }
         if (clusters.size() == 1) {
-            nodes.verdict().concerns().stream()
-                    .map(concern -> concern.advice(endpoints.again()))
-                    .distinct()
-                    .forEach(line -> out.println(TypedName.in(line)));
+            remedies(nodes, endpoints.again()).forEach(line -> out.println(TypedName.in(line)));
             advice(nodes, endpoints.target()::canRestart, endpoints.again())
                     .ifPresent(line -> out.println(TypedName.in(line)));
         }
+    }
+
+    /** What to do about the cluster's concerns, with commands that select it by {@code again}. */
+    static List<String> remedies(NodeReplies nodes, String again) {
+        return nodes.verdict().concerns().stream()
+                .map(concern -> concern.advice(again))
+                .distinct()
+                .toList();
     }
 
     /**

@@ -92,6 +92,18 @@ class NodeRepliesTest {
     }
 
     @Test
+    void aConcernIsFollowedByItsCommandAndNoOtherAdvice() {
+        StatusReply.Builder alone =
+                StatusReply.newBuilder().setNode(1).setMode("standalone").setHealth("running");
+        alone.addConcernsBuilder().setProblem("it is late").setRemedy("look").setCommand("date");
+        NodeReplies nodes = new NodeReplies(new TreeMap<>(), new TreeMap<>());
+        nodes.add("a:1", alone.build());
+
+        assertThat(StatusText.remedies(nodes, " --dir d")).containsExactly("look: date");
+        assertThat(StatusText.advice(nodes, node -> true, " --dir d")).isEmpty();
+    }
+
+    @Test
     void aDeadLinkHasNoRoundTripAndItsProblemBelowTheTable() {
         StringWriter text = new StringWriter();
         LinkTable.print(new PrintWriter(text), left().replies().values());

@@ -6,11 +6,13 @@ import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.status.NodeStatus;
 import io.quorate.server.status.OwnHealth;
 import io.quorate.server.thread.Scheduler;
+import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,14 +32,19 @@ final class ConcernLog implements NodeService {
 
     private record Logged(List<Concern> concerns, long atNanos) {}
 
-    private final NodeStatus status;
+    private final Supplier<StatusReply> status;
     private final OwnHealth health;
     private final Scheduler scheduler;
 
     /** The last warnings, by kind. Only the scheduler's thread for blocking tasks uses it. */
     private final Map<String, Logged> logged = new HashMap<>();
 
+    @Inject
     ConcernLog(NodeStatus status, OwnHealth health, Scheduler scheduler) {
+        this(() -> status.get().build(), health, scheduler);
+    }
+
+    ConcernLog(Supplier<StatusReply> status, OwnHealth health, Scheduler scheduler) {
         this.health = health;
         this.status = status;
         this.scheduler = scheduler;
@@ -54,7 +61,7 @@ final class ConcernLog implements NodeService {
     }
 
     private void logChanges() {
-        StatusReply now = status.get().build();
+        StatusReply now = status.get();
         health.record(now);
         Map<String, List<Concern>> present =
                 Concern.allOf(now).stream().collect(Collectors.groupingBy(Concern::kind));
