@@ -45,8 +45,11 @@ public final class Clocks implements NodeService, StatusPart {
     /** Whether calls have waited long enough for a correction of the cluster's time. */
     private volatile boolean correctionIsLate;
 
-    /** Whether the group's time includes the time for which this node was down. */
-    private volatile boolean hasCountedDowntime;
+    /**
+     * The last offset under which the group's time had caught up with the clocks, so that it
+     * includes this node's downtime. The log may still replay a later offset.
+     */
+    private volatile TimeOffset caughtUpWith = TimeOffset.NONE;
 
     public Clocks(NodeId self, VersionedStore store, PeerDirectory peers, Scheduler scheduler) {
         this.self = self;
@@ -70,10 +73,11 @@ public final class Clocks implements NodeService, StatusPart {
     /** Samples the group's time, and adopts this node's clock unless it would move that time. */
     private void sample() {
         readings.adoptOwnClock(clusterMillis() + TOLERANCE_MILLIS);
+        TimeOffset offset = store.timeOffset();
         if (readings.knowsOthers()
                 && store.timeMillis() > 0
-                && groupMillis() - time.continued() <= TOLERANCE_MILLIS) {
-            hasCountedDowntime = true;
+                && groupMillis(offset) - time.continued() <= TOLERANCE_MILLIS) {
+            caughtUpWith = offset;
         }
     }
 
@@ -89,7 +93,8 @@ public final class Clocks implements NodeService, StatusPart {
         return time.withOffset(
                 leadMillis -> {
                     long millis = offset.inEffect(leadMillis);
-                    boolean isJump = hasCountedDowntime && millis - leadMillis > WRONG_MILLIS;
+                    boolean isJump =
+                            millis - leadMillis > WRONG_MILLIS && offset.equals(caughtUpWith);
                     return isJump ? offset.smallestMillis() : millis;
                 });
     }

@@ -229,7 +229,7 @@ public final class TimeCorrection implements NodeService, StatusPart {
                     status,
                     ConcernKind.CLUSTER_TIME,
                     problem,
-                    remedy + ", and the time is corrected automatically; to check the members",
+                    remedy + ", so that the leader can correct the time",
                     "quorate cluster explain");
         }
     }

@@ -23,6 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Three nodes that report their clocks to each other; that of node 3 is behind. */
 class ClocksTest {
     private static final long HOUR = 3_600_000;
+    private static final KvCommand.Run EIGHT_HOURS_BACK =
+            TimeOffset.NONE.changedTo(8 * HOUR, 0).command(KvLimits.DEFAULT, List.of());
 
     @Test
     void wrongClockIsReportedByItsOwnNodeAlone(@TempDir Path directory) throws IOException {
@@ -69,16 +71,35 @@ class ClocksTest {
     }
 
     @Test
+    void downtimeCountsIfTheOffsetIsOnlyReplayedFromTheLog(@TempDir Path directory)
+            throws IOException {
+        TestPeers peers = new TestPeers(directory);
+        TestPeers.Peer first = peers.start(1, 2 * HOUR);
+        VersionedStore store = new VersionedStore(new FakeKvStore());
+        apply(store, HistoryRelease.NO_OP, 9 * HOUR);
+        Clocks clocks = new Clocks(NodeId.of(1), store, first.directory(), first.scheduler());
+        clocks.start();
+        peers.start(2, 2 * HOUR);
+        peers.start(3, 2 * HOUR);
+        peers.advance(3_000);
+
+        apply(store, EIGHT_HOURS_BACK, 9 * HOUR);
+        peers.advance(3_000);
+
+        assertThat(clocks.commandMillis()).isBetween(10 * HOUR, 10 * HOUR + 7_000);
+    }
+
+    private static void apply(VersionedStore store, KvCommand.Action action, long timeMillis) {
+        KvCommand command = new KvCommand(action, Optional.empty(), timeMillis);
+        store.apply(List.of(new PositionedCommand(store.appliedPosition() + 1, command)));
+    }
+
+    @Test
     void clocksThatComeBackInPartExpireNoKey(@TempDir Path directory) throws IOException {
         TestPeers peers = new TestPeers(directory);
         TestPeers.Peer first = peers.start(1, HOUR);
         VersionedStore store = new VersionedStore(new FakeKvStore());
-        KvCommand.Run offset =
-                TimeOffset.NONE.changedTo(8 * HOUR, 0).command(KvLimits.DEFAULT, List.of());
-        store.apply(
-                List.of(
-                        new PositionedCommand(
-                                1, new KvCommand(offset, Optional.empty(), 9 * HOUR))));
+        apply(store, EIGHT_HOURS_BACK, 9 * HOUR);
         Clocks clocks = new Clocks(NodeId.of(1), store, first.directory(), first.scheduler());
         clocks.start();
         peers.start(2, HOUR);
