@@ -22,6 +22,7 @@ import io.quorate.kv.program.ProgramContext;
 import io.quorate.kv.program.Programs;
 import io.quorate.kv.state.KeptWindow;
 import io.quorate.kv.state.KvStateMachine;
+import io.quorate.kv.state.LimitedCall;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.testkit.sim.SimHost;
@@ -214,7 +215,14 @@ final class ServerWorld implements SimServer {
         if (command.action() instanceof KvCommand.Tick) {
             seen.add("expiry");
         }
-        if (command.action() instanceof KvCommand.Run run && run.program().version() == 2) {
+        if (command.action() instanceof KvCommand.Run proposed) {
+            return decided(LimitedCall.callIn(proposed).orElseThrow());
+        }
+        return Optional.empty();
+    }
+
+    private Optional<String> decided(KvCommand.Run run) {
+        if (run.program().version() == 2) {
             seen.add(run.program().name());
             if (run.program().equals(VersionedStore.UPGRADE) && !run.arguments().isEmpty()) {
                 seen.add("correction for " + commonError);
