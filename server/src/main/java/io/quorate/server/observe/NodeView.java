@@ -1,8 +1,10 @@
 package io.quorate.server.observe;
 
 import io.quorate.api.ConsensusEngine;
+import io.quorate.api.EngineStatus;
 import io.quorate.kv.KvDatabase;
 import io.quorate.kv.KvStatistics;
+import io.quorate.kv.protocol.ServingState;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.clock.Clocks;
 import io.quorate.server.config.NodeConfig;
@@ -10,6 +12,7 @@ import io.quorate.server.digest.DivergenceMonitor;
 import io.quorate.server.status.NodeStatus;
 import io.quorate.server.status.OpenPorts;
 import io.quorate.server.status.Readiness;
+import io.quorate.server.status.ServingCheck;
 import jakarta.inject.Singleton;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +30,7 @@ final class NodeView {
     private final KvDatabase database;
     private final Clocks clocks;
     private final DivergenceMonitor divergence;
+    private final ServingCheck serving;
 
     NodeView(
             NodeConfig config,
@@ -35,7 +39,8 @@ final class NodeView {
             ConsensusEngine engine,
             KvDatabase database,
             Clocks clocks,
-            DivergenceMonitor divergence) {
+            DivergenceMonitor divergence,
+            ServingCheck serving) {
         this.config = config;
         this.status = status;
         this.ports = ports;
@@ -43,6 +48,7 @@ final class NodeView {
         this.database = database;
         this.clocks = clocks;
         this.divergence = divergence;
+        this.serving = serving;
     }
 
     StatusReply status() {
@@ -83,8 +89,13 @@ final class NodeView {
      * exceptionally, and may not complete while the node is catching up.
      */
     CompletionStage<Optional<String>> notReady() {
-        return divergence.divergence().isEmpty()
+        if (divergence.divergence().isPresent()) {
+            return CompletableFuture.completedFuture(Optional.of("has diverged"));
+        }
+        ServingState state = serving.state();
+        // Readiness tells more exactly why an engine does not run.
+        return state.isServing() || engine.status().health() != EngineStatus.Health.RUNNING
                 ? Readiness.problem(engine)
-                : CompletableFuture.completedFuture(Optional.of("has diverged"));
+                : CompletableFuture.completedFuture(Optional.of(state.phrase()));
     }
 }
