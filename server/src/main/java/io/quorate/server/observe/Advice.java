@@ -60,12 +60,12 @@ final class Advice {
         verdict.concerns().forEach(this::add);
         if (verdict.state() == State.NO_QUORUM && verdict.nodes().size() > 1) {
             advice.put(
-                    "If the others are lost for good, save what this node has, for a new cluster:",
-                    commands.of("cluster backup quorate.backup --local"));
+                    "If the others are lost for good, go on with what is left. Writes may be lost:",
+                    commands.afterLostQuorum());
         } else if (verdict.state().serves() && !lost.isEmpty()) {
             advice.put(
-                    "If node " + lost.get(0) + " is lost for good, remove it, then add a new one:",
-                    commands.of("cluster remove " + lost.get(0)));
+                    "If node " + lost.get(0) + " has lost its data for good, replace it:",
+                    commands.of("cluster replace " + lost.get(0)));
         }
         advice.forEach((text, command) -> all.add(OperatorCommands.line(text, command)));
         return all;

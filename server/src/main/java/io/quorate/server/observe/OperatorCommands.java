@@ -168,6 +168,14 @@ final class OperatorCommands {
                 + folder.map(path -> " --dir " + ShellWord.of(path)).orElse(access);
     }
 
+    /**
+     * The command that continues a cluster whose quorum is lost for good. Only a cluster of {@code
+     * quorate up} has one that runs unchanged; others get the help of the first step.
+     */
+    String afterLostQuorum() {
+        return folder.isPresent() ? of("cluster recover") : program + " cluster salvage --help";
+    }
+
     /** The command that helps with a concern; empty if none does. */
     String of(Concern concern) {
         String command = concern.command();

@@ -15,8 +15,8 @@ final class MissingVoters {
 
     /** What an operator can do about missing voters. */
     static final String ADVICE =
-            ": start the others; if they are lost for good, 'quorate cluster backup --local' saves"
-                    + " what this node has, for a new cluster";
+            ": start the others; if they are lost for good, 'quorate cluster salvage' saves"
+                    + " what the remaining nodes have, for a new cluster";
 
     private MissingVoters() {}
 

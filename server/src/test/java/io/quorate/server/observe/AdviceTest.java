@@ -6,6 +6,7 @@ import io.quorate.kv.health.ClusterVerdict;
 import io.quorate.kv.health.ClusterVerdict.State;
 import io.quorate.kv.health.NodeVerdict;
 import io.quorate.kv.health.NodeVerdict.Condition;
+import io.quorate.server.json.Json;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +17,10 @@ import org.junit.jupiter.api.Test;
 class AdviceTest {
 
     private static String first(State state, Condition third) {
+        return all(state, third).get(0).toString();
+    }
+
+    private static List<Json> all(State state, Condition third) {
         NodeVerdict node =
                 new NodeVerdict(
                         3,
@@ -33,15 +38,19 @@ class AdviceTest {
                         List.of(),
                         Map.of(3, "access refused"),
                         new OperatorCommands("quorate", Optional.empty(), Optional.empty(), ""))
-                .all()
-                .get(0)
-                .toString();
+                .all();
     }
 
     @Test
     void nodeThatIsCutOffPointsToTheOthersFirst() {
         assertThat(first(State.NO_QUORUM, Condition.DOWN))
                 .contains("whether node 3 is up", "\"pageOf\":3", "quorate status");
+    }
+
+    @Test
+    void lostNodeIsReplacedInOneCommand() {
+        assertThat(all(State.DEGRADED, Condition.DOWN).toString())
+                .contains("quorate cluster replace 3");
     }
 
     @Test
