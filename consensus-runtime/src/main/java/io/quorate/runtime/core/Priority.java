@@ -1,13 +1,23 @@
 package io.quorate.runtime.core;
 
+import io.quorate.api.ConsensusError;
+import io.quorate.api.NodeId;
+
 /**
- * A node's election priority, from 0 (never starts an election) to {@link #MAX} (starts one as
- * early as the protocol allows).
+ * A node's priority, from 0 (never starts an election) to {@link #MAX}. A higher priority shortens
+ * the election timeout, and a leader hands over to a caught-up voter whose priority is higher than
+ * its own.
  */
 public final class Priority {
 
     /** The highest priority, which is also the default. */
     public static final int MAX = 100;
+
+    /**
+     * The election timeouts between two takeovers, so that one that fails is not retried
+     * constantly.
+     */
+    public static final int RETRY_TIMEOUTS = 20;
 
     private Priority() {}
 
@@ -24,5 +34,13 @@ public final class Priority {
      */
     public static long electionTicks(long drawnTicks, int priority) {
         return drawnTicks * (2L * MAX - priority) / MAX;
+    }
+
+    /** The error for a transfer of leadership to a node with priority 0. */
+    public static ConsensusError neverLeads(NodeId node) {
+        return new ConsensusError.Invalid(
+                "node "
+                        + node
+                        + " has priority 0, it never leads; choose another node, or raise its priority");
     }
 }

@@ -1,0 +1,59 @@
+package io.quorate.runtime.core;
+
+import io.quorate.api.NodeId;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps {@linkplain Priority priorities} from undoing a transfer of leadership that an operator or
+ * a full disk has requested. For 600 election timeouts, the former leader does not claim
+ * leadership, and the new one ignores the claims of all other nodes.
+ *
+ * <p>A restart ends the former leader's pause. So a node that hands over as it shuts down takes
+ * over again when it is back.
+ */
+public final class TakeoverPause {
+
+    private static final long TIMEOUTS = 600;
+
+    private final long pauseTicks;
+    private long givenAwayUntil;
+    private long keptUntil;
+    private @Nullable NodeId formerLeader;
+
+    /**
+     * @param electionTicks the shortest election timeout
+     */
+    public TakeoverPause(int electionTicks) {
+        this.pauseTicks = TIMEOUTS * electionTicks;
+    }
+
+    /** Call it on the former leader when the target of a requested transfer leads. */
+    public void onGivenAway(long nowTick) {
+        givenAwayUntil = nowTick + pauseTicks;
+    }
+
+    /** Call it on the target of a transfer, when the leader {@code from} tells it to campaign. */
+    public void onReceived(NodeId from, boolean requested, long nowTick) {
+        formerLeader = from;
+        keptUntil = requested ? nowTick + pauseTicks : 0;
+    }
+
+    /** Call it when a leader becomes known, which may be this node. */
+    public void onLeader(boolean isSelf) {
+        if (isSelf) {
+            givenAwayUntil = 0;
+        } else {
+            keptUntil = 0;
+        }
+    }
+
+    /** Whether this node may ask its leader for leadership. */
+    public boolean mayClaim(long nowTick) {
+        return nowTick >= givenAwayUntil;
+    }
+
+    /** Whether this node, as the leader, honors the claim of {@code peer}. */
+    public boolean mayYieldTo(NodeId peer, long nowTick) {
+        return nowTick >= keptUntil || peer.equals(formerLeader);
+    }
+}
