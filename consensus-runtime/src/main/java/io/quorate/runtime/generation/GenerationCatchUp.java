@@ -44,6 +44,7 @@ final class GenerationCatchUp {
     private final Succession succession;
     private final ControlLink link;
     private final SnapshotSource source;
+    private final TransferTimer timer;
     private @Nullable Transfer transfer;
     private volatile String obstacle = "";
 
@@ -59,6 +60,7 @@ final class GenerationCatchUp {
         this.succession = succession;
         this.link = link;
         this.source = new SnapshotSource(link.chunkBytes());
+        this.timer = new TransferTimer(FETCH_RETRY_NANOS, FETCH_TIMEOUT_NANOS, nowNanos);
         this.leaderSeenNanos = nowNanos;
         this.requestedNanos = nowNanos - LEADERLESS_NANOS;
     }
@@ -87,7 +89,7 @@ final class GenerationCatchUp {
         } else if (message instanceof GenerationReport report) {
             onReport(from, report, nowNanos);
         } else if (message instanceof Chunk chunk) {
-            advanceTransfer(fetcher -> fetcher.onChunk(from, chunk, nowNanos), nowNanos);
+            advanceTransfer(fetcher -> fetcher.onChunk(from, chunk), nowNanos);
         }
     }
 
@@ -207,8 +209,7 @@ final class GenerationCatchUp {
                                     from,
                                     snapshot,
                                     factory.stores().snapshots(later),
-                                    new TransferTimer(
-                                            FETCH_RETRY_NANOS, FETCH_TIMEOUT_NANOS, nowNanos),
+                                    timer,
                                     (position, offset) ->
                                             link.send(from, new Fetch(position, offset))));
         } catch (IOException e) {

@@ -21,10 +21,13 @@ final class HostMessages {
     /** A message of the core. */
     static final int MESSAGE = 0;
 
-    /** Offers a snapshot. */
+    /** Offers a snapshot. It is repeated until the transfer ends. */
     static final int OFFER = 1;
 
-    /** Requests a window of chunks, starting at an offset. */
+    /**
+     * Requests a window of chunks, starting at an offset. At the end of the snapshot, it requests
+     * nothing, and reports that the receiver is busy storing or installing it.
+     */
     static final int FETCH = 2;
 
     /** A chunk of a snapshot. */
@@ -33,7 +36,7 @@ final class HostMessages {
     /** Confirms that the snapshot was received and installed. */
     static final int RECEIVED = 4;
 
-    /** Declines an offered snapshot, or aborts its transfer. */
+    /** Declines an offered snapshot, or aborts its transfer from either side. */
     static final int DECLINED = 5;
 
     /** Announces the sender's current boot. */

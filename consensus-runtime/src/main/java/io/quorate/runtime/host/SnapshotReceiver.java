@@ -7,6 +7,7 @@ import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore;
 import io.quorate.api.SnapshotStore.Draft;
 import io.quorate.api.StateMachine;
+import io.quorate.api.support.Shortage;
 import io.quorate.runtime.Invariant;
 import io.quorate.runtime.transfer.SnapshotFetcher;
 import io.quorate.runtime.transfer.TransferTimer;
@@ -21,12 +22,19 @@ import org.slf4j.LoggerFactory;
 /**
  * Receives a snapshot that the leader offers for catching up. It fetches the snapshot window by
  * window, writes and publishes it on the background lane, and restores the state machine from it on
- * the apply lane.
+ * the apply lane. While it waits for its own disk, it tells the sender so, and neither side times
+ * out.
  */
 final class SnapshotReceiver {
 
     /** Fetching pauses while more than this many received bytes wait to be written. */
-    static final long UNWRITTEN_BYTES_MAX = 64 << 20;
+    static final long UNWRITTEN_BYTES_MAX = 16 << 20;
+
+    /** A transfer without progress for this long gives way to the offer of another node. */
+    private static final long STALLED_NANOS = 4 * TransferTimer.RETRY_NANOS;
+
+    /** The delay before an install that lacked disk space or file descriptors is repeated. */
+    private static final long REINSTALL_NANOS = 10_000_000_000L;
 
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotReceiver.class);
 
@@ -38,6 +46,9 @@ final class SnapshotReceiver {
         /** Reports that the snapshot is stored and restored. Called on the loop lane. */
         void snapshotInstalled(NodeId from, SnapshotInfo snapshot);
 
+        /** Reports that a snapshot cannot be stored or installed now. Called on the loop lane. */
+        void snapshotFailed(ConsensusError why);
+
         /** Reports that the state machine cannot restore the snapshot. Called on any lane. */
         void stateMachineFailed(ConsensusError why);
     }
@@ -45,17 +56,21 @@ final class SnapshotReceiver {
     private static final class Incoming {
         private final NodeId from;
         private final SnapshotInfo snapshot;
-        private final TransferTimer timer;
         private @Nullable Draft draft;
         private boolean open;
         private boolean complete;
         private long expected;
         private long windowEnd;
 
+        /** Whether fetching has paused for the disk. */
+        private boolean paused;
+
+        private long reportedNanos;
+
         Incoming(NodeId from, SnapshotInfo snapshot, long nowNanos) {
             this.from = from;
             this.snapshot = snapshot;
-            this.timer = new TransferTimer(nowNanos);
+            this.reportedNanos = nowNanos;
         }
     }
 
@@ -64,6 +79,7 @@ final class SnapshotReceiver {
     private final Lanes lanes;
     private final Outbox<?> outbox;
     private final Host host;
+    private final TransferTimer timer;
     private final AtomicLong unwrittenBytes = new AtomicLong();
     private @Nullable Incoming incoming;
 
@@ -78,6 +94,22 @@ final class SnapshotReceiver {
         this.lanes = lanes;
         this.outbox = outbox;
         this.host = host;
+        this.timer = new TransferTimer(lanes.nanoTime());
+    }
+
+    /**
+     * Whether a transfer from another node than {@code from} is making progress. Changing the
+     * sender would discard the bytes so far.
+     */
+    boolean isBusyWithOther(NodeId from) {
+        Incoming transfer = incoming;
+        return transfer != null
+                && !transfer.from.equals(from)
+                && (awaitsDisk(transfer) || timer.silentNanos(lanes.nanoTime()) < STALLED_NANOS);
+    }
+
+    private static boolean awaitsDisk(Incoming transfer) {
+        return !transfer.open || transfer.paused || transfer.complete;
     }
 
     /** Starts to fetch a snapshot that the core has accepted. */
@@ -106,9 +138,15 @@ final class SnapshotReceiver {
     }
 
     private void tryToStore(Incoming transfer, Attempt.Action action) {
-        Attempt.run(
-                action,
-                failure -> host.onLoop(() -> abort(transfer, "it cannot be stored: " + failure)));
+        Attempt.run(action, failure -> host.onLoop(() -> notStored(transfer, failure)));
+    }
+
+    private void notStored(Incoming transfer, Throwable failure) {
+        if (incoming == transfer) {
+            host.snapshotFailed(
+                    SnapshotTaker.errorOf("a peer's snapshot cannot be stored", failure));
+            abort(transfer, "it cannot be stored: " + failure);
+        }
     }
 
     private void opened(Incoming opened, Draft draft, long have) {
@@ -123,6 +161,7 @@ final class SnapshotReceiver {
                 have,
                 opened.snapshot.size());
         opened.open = true;
+        timer.onProgress(lanes.nanoTime());
         opened.expected = have;
         opened.windowEnd = have;
         proceed(opened);
@@ -138,7 +177,7 @@ final class SnapshotReceiver {
             return;
         }
         transfer.expected += chunk.bytes().size();
-        transfer.timer.onProgress(lanes.nanoTime());
+        timer.onProgress(lanes.nanoTime());
         unwrittenBytes.addAndGet(chunk.bytes().size());
         lanes.background(() -> write(transfer, chunk));
         if (transfer.expected >= transfer.windowEnd) {
@@ -149,6 +188,7 @@ final class SnapshotReceiver {
     private void proceed(Incoming transfer) {
         if (transfer.expected == transfer.snapshot.size()) {
             transfer.complete = true;
+            timer.onCompleted();
             lanes.background(() -> publish(transfer));
         } else {
             fetch(transfer);
@@ -156,15 +196,20 @@ final class SnapshotReceiver {
     }
 
     private void fetch(Incoming transfer) {
-        if (unwrittenBytes.get() > UNWRITTEN_BYTES_MAX) {
+        transfer.paused = unwrittenBytes.get() > UNWRITTEN_BYTES_MAX;
+        if (transfer.paused) {
             // onTick retries when the disk has caught up.
             return;
         }
         transfer.windowEnd =
                 Math.min(transfer.snapshot.size(), transfer.expected + SnapshotSender.WINDOW_BYTES);
-        transfer.timer.onRequestSent(lanes.nanoTime());
-        HostMessages.Fetch fetch =
-                new HostMessages.Fetch(transfer.snapshot.position(), transfer.expected);
+        timer.onRequestSent(lanes.nanoTime());
+        request(transfer, transfer.expected);
+    }
+
+    private void request(Incoming transfer, long offset) {
+        transfer.reportedNanos = lanes.nanoTime();
+        HostMessages.Fetch fetch = new HostMessages.Fetch(transfer.snapshot.position(), offset);
         outbox.send(Channel.BULK, transfer.from, HostMessages.FETCH, HostMessages.fetch(fetch));
     }
 
@@ -226,9 +271,24 @@ final class SnapshotReceiver {
                                 restore(stateMachine, store, snapshot);
                             }
                         },
-                        failure -> host.stateMachineFailed(why(snapshot, failure)));
+                        failure -> notInstalled(transfer, failure));
         if (done) {
             host.onLoop(() -> installed(transfer));
+        }
+    }
+
+    /**
+     * Repeats the install later if it only lacked disk space or file descriptors, and the state
+     * machine has kept its old state. Any other failure stops the replica.
+     */
+    private void notInstalled(Incoming transfer, Throwable failure) {
+        if (failure instanceof IOException && Shortage.of(failure).isPresent()) {
+            ConsensusError why =
+                    SnapshotTaker.errorOf("a peer's snapshot cannot be installed", failure);
+            host.onLoop(() -> host.snapshotFailed(why));
+            lanes.loopAfter(REINSTALL_NANOS, () -> lanes.apply(() -> install(transfer)));
+        } else {
+            host.stateMachineFailed(why(transfer.snapshot, failure));
         }
     }
 
@@ -278,13 +338,25 @@ final class SnapshotReceiver {
                 aborted.snapshot.position(),
                 aborted.from,
                 why);
-        decline(aborted.from, aborted.snapshot.position());
         end(aborted);
+        decline(aborted.from, aborted.snapshot.position());
     }
 
-    /** Notifies the sender that this node does not want its snapshot. */
+    /** Notifies the sender that this node does not want its snapshot, or no longer. */
     void decline(NodeId from, long position) {
         outbox.send(Channel.BULK, from, HostMessages.DECLINED, HostMessages.position(position));
+        cancel(from, position);
+    }
+
+    /** Ends the transfer of this snapshot, unless all its bytes have arrived. */
+    void cancel(NodeId from, long position) {
+        Incoming transfer = incoming;
+        if (transfer != null
+                && !transfer.complete
+                && transfer.from.equals(from)
+                && transfer.snapshot.position() == position) {
+            end(transfer);
+        }
     }
 
     private void end(Incoming ended) {
@@ -297,14 +369,22 @@ final class SnapshotReceiver {
 
     void onTick() {
         Incoming transfer = incoming;
-        if (transfer == null || !transfer.open || transfer.complete) {
+        if (transfer == null) {
             return;
         }
         long now = lanes.nanoTime();
-        if (transfer.timer.isTimedOut(now)) {
-            boolean isWriting = unwrittenBytes.get() > 0;
-            abort(transfer, isWriting ? "this node's disk is busy" : "its sender does not respond");
-        } else if (transfer.timer.isRetryDue(now)) {
+        if (transfer.paused && !transfer.complete) {
+            timer.onProgress(now);
+            fetch(transfer);
+        }
+        if (awaitsDisk(transfer)) {
+            if (now - transfer.reportedNanos > TransferTimer.RETRY_NANOS) {
+                request(transfer, transfer.snapshot.size());
+            }
+        } else if (timer.isTimedOut(now)) {
+            timer.onTimedOut();
+            abort(transfer, "its sender does not respond");
+        } else if (timer.isRetryDue(now)) {
             fetch(transfer);
         }
     }

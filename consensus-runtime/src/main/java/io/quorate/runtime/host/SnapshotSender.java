@@ -12,15 +12,18 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Queue;
 import java.util.TreeMap;
-import java.util.function.Consumer;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends snapshots to lagging peers, at most one to each peer at a time. Used on the loop lane;
- * chunks are read on the background lane.
+ * Sends snapshots to lagging peers, at most one to each peer at a time. A transfer holds its file,
+ * so it can finish even if a newer snapshot replaces that one. Used on the loop lane; chunks are
+ * read on the storage lane, where they do not wait for a snapshot that is being written.
  *
  * @param <M> the core's messages
  */
@@ -33,28 +36,43 @@ final class SnapshotSender<M> {
     private static final int CHUNK_BYTES_MAX = 256 << 10;
 
     /**
-     * The time that a peer needs to abort the transfer of a replaced snapshot and start on the new
-     * one.
+     * The timeout once the last window is requested. Peers of older releases are silent while they
+     * install.
      */
+    static final long INSTALL_NANOS = 60 * TransferTimer.TIMEOUT_NANOS;
+
+    /** The time that a peer needs to start on the next snapshot after an export was cancelled. */
     private static final long RESTART_NANOS = 2 * TransferTimer.TIMEOUT_NANOS;
+
+    /** The snapshot in the form that the peer fetches, and its open file. */
+    private record Stream(SnapshotInfo info, SnapshotStore.Held file) {}
 
     private static final class Outgoing {
         private final SnapshotInfo snapshot;
         private final Bytes announcement;
         private final TransferTimer timer;
 
-        /**
-         * The snapshot in the form that the peer fetches; null while a checkpoint is being
-         * exported.
-         */
-        private @Nullable SnapshotInfo stream;
+        /** Null while a checkpoint is being exported. */
+        private @Nullable Stream stream;
 
-        private boolean fetched;
+        /** Whether the peer's last request was for bytes. */
+        private boolean fetching;
+
+        private boolean lastWindowRequested;
+
+        /** The offset of the window that waits for the storage lane; -1 if none does. */
+        private final AtomicLong queuedOffset = new AtomicLong(-1);
 
         Outgoing(SnapshotInfo snapshot, Bytes announcement, long nowNanos) {
             this.snapshot = snapshot;
             this.announcement = announcement;
             this.timer = new TransferTimer(nowNanos);
+        }
+
+        boolean isTimedOut(long nowNanos) {
+            return lastWindowRequested
+                    ? timer.silentNanos(nowNanos) > INSTALL_NANOS
+                    : timer.isTimedOut(nowNanos);
         }
     }
 
@@ -62,28 +80,27 @@ final class SnapshotSender<M> {
     private final Lanes lanes;
     private final Outbox<M> outbox;
     private final int chunkBytes;
-    private final Consumer<Input<M>> step;
+    private final Loop<M> loop;
     private final Map<NodeId, Outgoing> transfers = new TreeMap<>();
 
-    /** When a new snapshot last interrupted a transfer; empty after {@link #RESTART_NANOS}. */
+    /** When each peer was last sent an offer, until the next one is due. */
+    private final Map<NodeId, Long> offeredNanos = new TreeMap<>();
+
+    /** The files that are open, including those whose closing is queued. */
+    private final Queue<SnapshotStore.Held> files = new ConcurrentLinkedQueue<>();
+
+    /** When a new snapshot last cancelled an export; empty after {@link #RESTART_NANOS}. */
     private OptionalLong brokenNanos = OptionalLong.empty();
 
-    /**
-     * @param step passes an input to the core
-     */
     SnapshotSender(
-            SnapshotStore store,
-            Lanes lanes,
-            Outbox<M> outbox,
-            int payloadBytesMax,
-            Consumer<Input<M>> step) {
+            SnapshotStore store, Lanes lanes, Outbox<M> outbox, int payloadBytesMax, Loop<M> loop) {
         this.store = store;
         this.lanes = lanes;
         this.outbox = outbox;
         this.chunkBytes =
                 Math.min(CHUNK_BYTES_MAX, payloadBytesMax - HostMessages.CHUNK_OVERHEAD_BYTES);
         Invariant.check(chunkBytes > 0, "no chunk fits a payload of %d bytes", payloadBytesMax);
-        this.step = step;
+        this.loop = loop;
     }
 
     /** Offers a snapshot, unless a transfer to that peer is in progress. */
@@ -93,27 +110,44 @@ final class SnapshotSender<M> {
         }
         Outgoing outgoing = new Outgoing(snapshot, announcement, lanes.nanoTime());
         transfers.put(to, outgoing);
-        sendOffer(to, outgoing);
+        offerIfDue(to, outgoing);
     }
 
-    private void sendOffer(NodeId to, Outgoing outgoing) {
-        outgoing.timer.onRequestSent(lanes.nanoTime());
+    /**
+     * Repeats the offer throughout the transfer, which tells the peer's core that it is still
+     * running. The interval also spans transfers, so a peer that cannot take a snapshot is not
+     * flooded with offers.
+     */
+    private void offerIfDue(NodeId to, Outgoing outgoing) {
+
         if (outgoing.stream == null && isCurrent(outgoing.snapshot)) {
-            outgoing.stream =
-                    store.transferable()
-                            .filter(stream -> stream.position() == outgoing.snapshot.position())
-                            .orElse(null);
+            outgoing.stream = open(outgoing.snapshot);
             if (store.isExporting()) {
                 outgoing.timer.onProgress(lanes.nanoTime());
             }
         }
-        if (outgoing.stream != null) {
+        if (outgoing.stream != null && offeredNanos.putIfAbsent(to, lanes.nanoTime()) == null) {
             outbox.send(
                     Channel.BULK,
                     to,
                     HostMessages.OFFER,
                     HostMessages.offer(
-                            new HostMessages.Offer(outgoing.stream, outgoing.announcement)));
+                            new HostMessages.Offer(outgoing.stream.info(), outgoing.announcement)));
+        }
+    }
+
+    /** Returns null until a checkpoint is exported, and if the snapshot has just been replaced. */
+    private @Nullable Stream open(SnapshotInfo snapshot) {
+        SnapshotInfo info = store.transferable().orElse(null);
+        if (info == null || info.position() != snapshot.position()) {
+            return null;
+        }
+        try {
+            SnapshotStore.Held file = store.hold(info);
+            files.add(file);
+            return new Stream(info, file);
+        } catch (IOException replaced) {
+            return null;
         }
     }
 
@@ -122,79 +156,117 @@ final class SnapshotSender<M> {
     }
 
     /**
-     * Whether a peer is fetching a snapshot. Called for every batch, so the idle case avoids the
-     * stream.
+     * Whether a peer is fetching the bytes of a snapshot. Called for every batch, so the idle case
+     * avoids the stream.
      */
     boolean isFetched() {
         return !transfers.isEmpty()
-                && transfers.values().stream().anyMatch(outgoing -> outgoing.fetched);
+                && transfers.values().stream().anyMatch(outgoing -> outgoing.fetching);
     }
 
-    /**
-     * Called when a new snapshot replaces the current one, which interrupts transfers and exports.
-     */
+    /** Called when a new snapshot replaces the current one, which cancels its export. */
     void onReplaced() {
-        if (transfers.values().stream()
-                .anyMatch(outgoing -> outgoing.fetched || outgoing.stream == null)) {
+        if (isAwaitingExport()) {
             brokenNanos = OptionalLong.of(lanes.nanoTime());
         }
     }
 
     /**
-     * Whether a new snapshot should wait: a peer is fetching the current one, or is about to after
-     * an export or an interrupted transfer.
+     * Whether a new snapshot would cancel an export that is needed: by a transfer that has no file
+     * yet or is about to begin, or by a repair or an engine change.
      */
-    boolean isNeeded() {
-        return brokenNanos.isPresent() || isFetched() || store.isExporting();
+    boolean isExportNeeded() {
+        return brokenNanos.isPresent()
+                || (store.isExporting() && (transfers.isEmpty() || isAwaitingExport()));
+    }
+
+    private boolean isAwaitingExport() {
+        return transfers.values().stream().anyMatch(outgoing -> outgoing.stream == null);
     }
 
     void onFetch(NodeId from, HostMessages.Fetch fetch) {
         Outgoing outgoing = transfers.get(from);
-        if (outgoing == null
-                || outgoing.stream == null
-                || outgoing.snapshot.position() != fetch.position()
-                || !outbox.maySendTo(from)) {
+        if (outgoing == null || outgoing.snapshot.position() != fetch.position()) {
+            withdraw(from, fetch.position());
+            return;
+        }
+        Stream stream = outgoing.stream;
+        long offset = fetch.offset();
+        if (stream == null
+                || !outbox.maySendTo(from)
+                || offset < 0
+                || offset > stream.info().size()) {
             return;
         }
         outgoing.timer.onProgress(lanes.nanoTime());
-        outgoing.fetched = true;
-        SnapshotInfo snapshot = outgoing.stream;
-        if (fetch.offset() < 0 || fetch.offset() > snapshot.size()) {
-            return;
-        }
-        lanes.background(() -> sendWindow(from, snapshot, fetch.offset()));
-    }
-
-    private void sendWindow(NodeId to, SnapshotInfo snapshot, long from) {
-        long end = Math.min(snapshot.size(), from + WINDOW_BYTES);
-        long offset = from;
-        try {
-            while (offset < end) {
-                int size = (int) Math.min(chunkBytes, end - offset);
-                Bytes bytes = store.read(snapshot, offset, size);
-                Invariant.check(
-                        !bytes.isEmpty() && bytes.size() <= size,
-                        "the store returned %d bytes of a snapshot, but %d were requested",
-                        bytes.size(),
-                        size);
-                HostMessages.Chunk chunk =
-                        new HostMessages.Chunk(snapshot.position(), offset, bytes);
-                outbox.sendChunk(to, HostMessages.chunk(chunk));
-                offset += bytes.size();
+        outgoing.fetching = offset < stream.info().size();
+        if (outgoing.fetching) {
+            outgoing.lastWindowRequested = offset + WINDOW_BYTES >= stream.info().size();
+            if (outgoing.queuedOffset.getAndSet(offset) != offset) {
+                lanes.storage(() -> serve(from, outgoing, stream, offset));
             }
-        } catch (IOException e) {
-            // The receiver gets no more chunks, so the transfer times out.
-            LOG.warn("snapshot {} for node {}: {}", snapshot.position(), to, e.getMessage());
         }
     }
 
-    /** Ends a transfer that the receiver has completed or declined, or that has timed out. */
+    private void serve(NodeId to, Outgoing outgoing, Stream stream, long offset) {
+        Attempt.run(
+                () -> sendWindow(to, stream, offset),
+                failure -> loop.onLoop(() -> onUnreadable(to, outgoing, failure)));
+        outgoing.queuedOffset.compareAndSet(offset, -1);
+    }
+
+    private void sendWindow(NodeId to, Stream stream, long from) throws IOException {
+        long end = Math.min(stream.info().size(), from + WINDOW_BYTES);
+        long offset = from;
+        while (offset < end) {
+            int size = (int) Math.min(chunkBytes, end - offset);
+            Bytes bytes = stream.file().read(offset, size);
+            Invariant.check(
+                    !bytes.isEmpty() && bytes.size() <= size,
+                    "the store returned %d bytes of a snapshot, but %d were requested",
+                    bytes.size(),
+                    size);
+            HostMessages.Chunk chunk =
+                    new HostMessages.Chunk(stream.info().position(), offset, bytes);
+            outbox.sendChunk(to, HostMessages.chunk(chunk));
+            offset += bytes.size();
+        }
+    }
+
+    private void onUnreadable(NodeId to, Outgoing outgoing, Throwable failure) {
+        if (transfers.get(to) == outgoing) {
+            long position = outgoing.snapshot.position();
+            LOG.warn(
+                    "the snapshot at position {} cannot be read for node {}: {}",
+                    position,
+                    to,
+                    failure.getMessage());
+            withdraw(to, position);
+            onEnd(to, position, false);
+        }
+    }
+
+    /** Tells a peer that its transfer is over, so that it does not wait for its timeout. */
+    private void withdraw(NodeId to, long position) {
+        outbox.send(Channel.BULK, to, HostMessages.DECLINED, HostMessages.position(position));
+    }
+
+    /** Ends a transfer that the receiver has completed or declined, or that has failed. */
     void onEnd(NodeId from, long position, boolean complete) {
         Outgoing outgoing = transfers.get(from);
-        if (outgoing != null && outgoing.snapshot.position() == position) {
-            transfers.remove(from);
-            step.accept(new Input.SnapshotSent<>(from, outgoing.snapshot, complete));
+        if (outgoing == null || outgoing.snapshot.position() != position) {
+            return;
         }
+        transfers.remove(from);
+        if (complete) {
+            offeredNanos.remove(from);
+        }
+        Stream stream = outgoing.stream;
+        if (stream != null) {
+            // Closing deletes a replaced snapshot, which is slow if it is large.
+            lanes.background(() -> close(stream.file()));
+        }
+        loop.step(new Input.SnapshotSent<>(from, outgoing.snapshot, complete));
     }
 
     void onTick() {
@@ -202,16 +274,33 @@ final class SnapshotSender<M> {
         if (brokenNanos.isPresent() && now - brokenNanos.getAsLong() > RESTART_NANOS) {
             brokenNanos = OptionalLong.empty();
         }
+        offeredNanos.values().removeIf(offered -> now - offered > TransferTimer.RETRY_NANOS);
         Map<NodeId, Outgoing> over = new TreeMap<>();
         transfers.forEach(
                 (to, outgoing) -> {
                     boolean isReplaced = outgoing.stream == null && !isCurrent(outgoing.snapshot);
-                    if (isReplaced || outgoing.timer.isTimedOut(now)) {
+                    // A peer that still wants bytes retries its request long before this.
+                    outgoing.fetching &= !outgoing.timer.isTimedOut(now);
+                    if (isReplaced || outgoing.isTimedOut(now)) {
                         over.put(to, outgoing);
-                    } else if (!outgoing.fetched && outgoing.timer.isRetryDue(now)) {
-                        sendOffer(to, outgoing);
+                    } else {
+                        offerIfDue(to, outgoing);
                     }
                 });
         over.forEach((to, outgoing) -> onEnd(to, outgoing.snapshot.position(), false));
+    }
+
+    private void close(SnapshotStore.Held file) {
+        files.remove(file);
+        try {
+            file.close();
+        } catch (IOException e) {
+            LOG.warn("a snapshot that was sent stays until the next start: {}", e.getMessage());
+        }
+    }
+
+    /** Closes all files. Call it after the lanes are closed. */
+    void close() {
+        files.forEach(this::close);
     }
 }

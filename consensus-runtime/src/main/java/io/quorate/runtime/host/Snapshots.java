@@ -28,6 +28,9 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
 
     private static final Logger LOG = LoggerFactory.getLogger(Snapshots.class);
 
+    /** How much the log may grow while new snapshots wait for a peer that is fetching. */
+    static final long POSTPONED_BYTES_MAX = 512 << 20;
+
     private record AcceptedOffer(NodeId from, SnapshotInfo snapshot) {}
 
     private final EngineContext context;
@@ -45,6 +48,9 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
 
     /** Whether the core has requested a snapshot that has not started yet. */
     private boolean wanted;
+
+    /** The size of the log when a peer began to fetch. */
+    private long fetchedFromBytes;
 
     Snapshots(
             EngineContext context,
@@ -65,7 +71,7 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
         this.taker = new SnapshotTaker(context.stateMachine(), store, lanes, this);
         this.sender =
                 new SnapshotSender<>(
-                        store, lanes, outbox, context.transport().payloadBytesMax(), loop::step);
+                        store, lanes, outbox, context.transport().payloadBytesMax(), loop);
         this.receiver = new SnapshotReceiver(context.stateMachine(), store, lanes, outbox, this);
     }
 
@@ -146,13 +152,15 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
         accepted.forEach(offer -> receiver.accept(offer.from(), offer.snapshot()));
         accepted.clear();
         schedule.logIs(logBytes);
-        if (sender.isFetched()) {
-            // A new snapshot would abort the transfer, and drop the log that the receiver needs
-            // next.
+        boolean isFetched = sender.isFetched();
+        fetchedFromBytes = isFetched ? fetchedFromBytes : logBytes;
+        // A new snapshot would compete for the disk, and an aborted transfer could not resume.
+        boolean isPostponed = isFetched && logBytes - fetchedFromBytes < POSTPONED_BYTES_MAX;
+        if (isPostponed) {
             schedule.restart();
         }
         wanted |= effects.snapshotWanted;
-        boolean mayBegin = (wanted || isDue()) && !sender.isNeeded();
+        boolean mayBegin = (wanted || isDue()) && !isPostponed && !sender.isExportNeeded();
         if (mayBegin || (wanted && taker.isBusy())) {
             wanted = false;
             schedule.restart();
@@ -191,15 +199,26 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
                 HostMessages.Chunk chunk = HostMessages.readChunk(payload);
                 return () -> receiver.onChunk(from, chunk);
             }
-            case HostMessages.RECEIVED, HostMessages.DECLINED -> {
+            case HostMessages.RECEIVED -> {
                 long position = HostMessages.readPosition(payload);
-                return () -> sender.onEnd(from, position, kind == HostMessages.RECEIVED);
+                return () -> sender.onEnd(from, position, true);
+            }
+            case HostMessages.DECLINED -> {
+                long position = HostMessages.readPosition(payload);
+                return () -> {
+                    sender.onEnd(from, position, false);
+                    receiver.cancel(from, position);
+                };
             }
             default -> throw new IllegalArgumentException("kind " + kind);
         }
     }
 
     private void offered(NodeId from, M announcement, SnapshotInfo snapshot) {
+        if (receiver.isBusyWithOther(from)) {
+            receiver.decline(from, snapshot.position());
+            return;
+        }
         effects.beginOffer();
         loop.step(new Input.SnapshotOffered<>(from, announcement, snapshot));
         if (effects.endOffer()) {
@@ -238,12 +257,19 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
 
     @Override
     public void snapshotFailed(ConsensusError why) {
+        effects.event(
+                why instanceof ConsensusError.DiskFull
+                        ? EngineEvent.Kind.SNAPSHOT_LACKS_SPACE
+                        : EngineEvent.Kind.SNAPSHOT_FAILED,
+                pipeline.applied(),
+                why.message());
         LOG.warn("node {}: {}", context.self(), why.message());
     }
 
     @Override
     public void snapshotInstalled(NodeId from, SnapshotInfo snapshot) {
         taker.currentIs(snapshot);
+        accepted.removeIf(offer -> offer.snapshot().position() <= snapshot.position());
         pipeline.restoredTo(snapshot.position());
         // Queued as an effect, so that it follows the earlier decisions of this batch.
         effects.jumpTo(snapshot.position());
@@ -276,6 +302,7 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
     /** Frees all resources. Call it after the lanes are closed. */
     void close() {
         taker.close();
+        sender.close();
         receiver.close();
     }
 }

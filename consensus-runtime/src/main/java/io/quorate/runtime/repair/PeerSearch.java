@@ -24,6 +24,9 @@ final class PeerSearch {
 
     private static final long RETRY_NANOS = 300_000_000L;
 
+    /** Retries back off up to this, since each one makes a slow peer search its log again. */
+    private static final long RETRY_NANOS_MAX = 4 * RETRY_NANOS;
+
     /**
      * How long to wait for commands from an unresponsive peer before fetching a snapshot, which
      * costs more.
@@ -40,6 +43,7 @@ final class PeerSearch {
     private static final class Cursor {
         private long lsn;
         private long dueNanos;
+        private long retryNanos = RETRY_NANOS;
         private long pauseNanos = RETRY_NANOS;
         private boolean hasEnded;
         private boolean isBackingOff;
@@ -58,6 +62,7 @@ final class PeerSearch {
     private final RepairPlan plan;
     private final RepairLink link;
     private final Consumer<String> progress;
+    private final TransferTimer timer;
     private final Map<NodeId, Cursor> cursors = new TreeMap<>();
     private @Nullable SnapshotFetcher fetch;
     private String fetchedSnapshot = "";
@@ -68,6 +73,7 @@ final class PeerSearch {
         this.link = link;
         this.progress = progress;
         this.progressNanos = link.lanes().nanoTime();
+        this.timer = new TransferTimer(progressNanos);
         for (NodeId peer : peers) {
             Cursor cursor = new Cursor();
             cursor.dueNanos = progressNanos;
@@ -117,7 +123,8 @@ final class PeerSearch {
     private void requestIfDue(NodeId peer, Cursor cursor) {
         long now = link.lanes().nanoTime();
         if (now - cursor.dueNanos >= 0) {
-            cursor.dueNanos = now + RETRY_NANOS;
+            cursor.dueNanos = now + cursor.retryNanos;
+            cursor.retryNanos = Math.min(2 * cursor.retryNanos, RETRY_NANOS_MAX);
             cursor.isBackingOff &= cursor.lsn == 0 && now - cursor.endNanos < cursor.backoffNanos;
             link.send(
                     peer,
@@ -143,7 +150,7 @@ final class PeerSearch {
             return;
         }
         if (running != null && message instanceof RepairMessage.Chunk chunk) {
-            onSnapshot(from, () -> running.onChunk(from, chunk, link.lanes().nanoTime()));
+            onSnapshot(from, () -> running.onChunk(from, chunk));
         } else if (running == null
                 && message instanceof RepairMessage.Found found
                 && found.fromLsn() == cursor.lsn) {
@@ -168,8 +175,10 @@ final class PeerSearch {
         }
         cursor.lsn = found.nextLsn();
         cursor.dueNanos = now;
+        cursor.retryNanos = RETRY_NANOS;
+        // Each step of the first search through a log is progress, even if it finds nothing.
+        progressNanos = cursor.hasEnded ? progressNanos : now;
         if (cursor.lsn == 0) {
-            progressNanos = cursor.hasEnded ? progressNanos : now;
             cursor.hasEnded = true;
             cursor.backOff(now);
             cursor.dueNanos += cursor.pauseNanos;
@@ -196,7 +205,7 @@ final class PeerSearch {
                         from,
                         offer,
                         plan.snapshots(),
-                        new TransferTimer(link.lanes().nanoTime()),
+                        timer,
                         (position, offset) ->
                                 link.send(
                                         from,

@@ -34,7 +34,11 @@ public final class SnapshotFetcher {
     private final SnapshotStore.Draft draft;
     private boolean isRequestInFlight;
 
-    /** Starts or resumes a transfer. The first {@link #poll} sends the first request. */
+    /**
+     * Starts or resumes a transfer. The first {@link #poll} sends the first request.
+     *
+     * @param timer the same for all attempts, so that their timeouts back off
+     */
     public SnapshotFetcher(
             NodeId peer,
             SnapshotInfo snapshot,
@@ -65,7 +69,7 @@ public final class SnapshotFetcher {
      *
      * @throws IOException if the chunk cannot be written, or the peer no longer has the snapshot
      */
-    public void onChunk(NodeId from, SnapshotChunk chunk, long nowNanos) throws IOException {
+    public void onChunk(NodeId from, SnapshotChunk chunk) throws IOException {
         if (!from.equals(peer) || !chunk.continues(snapshot, draft.size())) {
             return;
         }
@@ -79,7 +83,6 @@ public final class SnapshotFetcher {
                 "a chunk that ends at byte %d was written, but the snapshot has %d bytes",
                 end,
                 draft.size());
-        timer.onProgress(nowNanos);
         isRequestInFlight = false;
     }
 
@@ -96,7 +99,11 @@ public final class SnapshotFetcher {
             publish();
             return true;
         }
-        if (timer.isTimedOut(nowNanos)) {
+        if (!isRequestInFlight) {
+            // The time that this node's own disk took does not count against the peer.
+            timer.onProgress(nowNanos);
+        } else if (timer.isTimedOut(nowNanos)) {
+            timer.onTimedOut();
             throw new IOException("its sender does not respond");
         }
         if (!isRequestInFlight || timer.isRetryDue(nowNanos)) {
@@ -109,6 +116,7 @@ public final class SnapshotFetcher {
 
     private void publish() throws IOException {
         draft.publish();
+        timer.onCompleted();
         close();
         long stored = store.current().map(SnapshotInfo::position).orElse(0L);
         check(

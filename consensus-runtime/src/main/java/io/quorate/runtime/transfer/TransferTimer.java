@@ -1,8 +1,9 @@
 package io.quorate.runtime.transfer;
 
 /**
- * Decides when a transfer resends its request, and when it is aborted. The timeout counts from the
- * last progress, so a slow transfer of any size can finish.
+ * Decides when a transfer resends its request, and when it is aborted. Both count from the last
+ * progress, so a slow transfer of any size can finish, and both back off, so that retries do not
+ * flood a slow link, and a peer that is slower than the timeout is heard in a later attempt.
  */
 public final class TransferTimer {
 
@@ -12,10 +13,20 @@ public final class TransferTimer {
     /** The default time without progress after which a transfer is aborted. */
     public static final long TIMEOUT_NANOS = 10_000_000_000L;
 
+    /** The most that the retry interval grows by; it stays well below a sender's timeout. */
+    private static final int RETRY_FACTOR_MAX = 4;
+
+    private static final int TIMEOUT_FACTOR_MAX = 8;
+
     private final long retryNanos;
     private final long timeoutNanos;
     private long lastProgressNanos;
     private long lastActivityNanos;
+
+    /** 0 until a request is sent after the last progress. */
+    private int retryFactor;
+
+    private int timeoutFactor = 1;
 
     /** Starts a timer with the default durations. */
     public TransferTimer(long nowNanos) {
@@ -33,18 +44,34 @@ public final class TransferTimer {
     public void onProgress(long nowNanos) {
         lastProgressNanos = nowNanos;
         lastActivityNanos = nowNanos;
+        retryFactor = 0;
     }
 
-    /** Postpones the retry, but not the timeout. */
+    /** Postpones the retry, by twice as long as the last time, but not the timeout. */
     public void onRequestSent(long nowNanos) {
         lastActivityNanos = nowNanos;
+        retryFactor = Math.min(RETRY_FACTOR_MAX, Math.max(1, 2 * retryFactor));
+    }
+
+    /** Doubles the timeout of the next attempt, which begins with {@link #onProgress}. */
+    public void onTimedOut() {
+        timeoutFactor = Math.min(TIMEOUT_FACTOR_MAX, 2 * timeoutFactor);
+    }
+
+    /** Restores the first timeout, because a transfer has completed. */
+    public void onCompleted() {
+        timeoutFactor = 1;
+    }
+
+    public long silentNanos(long nowNanos) {
+        return nowNanos - lastProgressNanos;
     }
 
     public boolean isRetryDue(long nowNanos) {
-        return nowNanos - lastActivityNanos > retryNanos;
+        return nowNanos - lastActivityNanos > retryNanos * Math.max(1, retryFactor);
     }
 
     public boolean isTimedOut(long nowNanos) {
-        return nowNanos - lastProgressNanos > timeoutNanos;
+        return silentNanos(nowNanos) > timeoutNanos * timeoutFactor;
     }
 }

@@ -21,6 +21,7 @@ final class Journal implements StateMachine {
     @Nullable Throwable broken;
     int openSnapshots;
     boolean restoreFails;
+    boolean lacksSpace;
     Runnable beforeRestore = () -> {};
 
     /** What a test does to it between two batches. */
@@ -91,6 +92,9 @@ final class Journal implements StateMachine {
     @Override
     public void restore(long to, InputStream in) throws IOException {
         beforeRestore.run();
+        if (lacksSpace) {
+            throw new IOException("No space left on device");
+        }
         if (restoreFails) {
             throw new IOException("the disk does not answer");
         }

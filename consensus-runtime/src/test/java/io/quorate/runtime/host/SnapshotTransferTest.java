@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
+import io.quorate.api.EngineEvent;
 import io.quorate.api.EngineStatus.Health;
 import io.quorate.api.Envelope;
+import io.quorate.api.NodeId;
 import io.quorate.api.ProposalResult;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore.Draft;
@@ -17,11 +19,14 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Snapshots: taken, offered, fetched, installed. */
 class SnapshotTransferTest {
 
     private static final int LARGE = 5 << 20;
+    private static final long SECOND = 1_000_000_000L;
 
     @Test
     void aSnapshotHoldsWhatIsAppliedAndTheCoresHeader() {
@@ -88,21 +93,131 @@ class SnapshotTransferTest {
         }
     }
 
-    @Test
-    void aPeerWhoseTransferWasBrokenHasTimeToBeginTheNext() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aTransferOutlivesTheReplacementOfItsSnapshot(boolean isFetched) {
         try (Rig sender = withSnapshot();
                 Rig receiver = Rig.started(Rig.TWO)) {
-            beginTransfer(sender, receiver);
+            acceptOffers(receiver);
+            offer(sender);
+            if (isFetched) {
+                deliver(take(sender), receiver);
+                deliver(take(receiver), sender);
+            }
             decideAndWantSnapshot(sender, 2);
             sender.engine.snapshot();
             sender.lanes.runAll();
-            decideAndWantSnapshot(sender, 3);
-
-            sender.lanes.pass(19_000_000_000L);
-            assertThat(sent(sender)).containsExactly(false);
             assertThat(sender.engine.status().snapshotPosition()).isEqualTo(2);
-            sender.lanes.pass(2_000_000_000L);
-            assertThat(sender.engine.status().snapshotPosition()).isEqualTo(3);
+
+            exchange(sender, receiver, envelope -> true);
+
+            assertThat(receiver.journal.content).isEqualTo("a;");
+            assertThat(sent(sender)).containsExactly(true);
+        }
+    }
+
+    @Test
+    void aSlowTransferPostponesSnapshotsOnlyUntilTheLogIsLarge() {
+        try (Rig sender = withSnapshot();
+                Rig receiver = Rig.started(Rig.TWO)) {
+            beginTransfer(sender, receiver);
+            sender.core().decided = 1;
+
+            growLog(sender, (int) (Snapshots.POSTPONED_BYTES_MAX >> 20) + 66);
+            assertThat(sender.engine.status().snapshotPosition()).isGreaterThan(1);
+
+            exchange(sender, receiver, envelope -> true);
+            assertThat(sent(sender)).containsExactly(true);
+        }
+    }
+
+    @Test
+    void aTransferLastsAsLongAsItsReceiverReportsThatItInstalls() {
+        try (Rig sender = withSnapshot(0);
+                Rig receiver = Rig.started(Rig.TWO)) {
+            beginTransfer(sender, receiver);
+            arriveWithoutDisk(take(sender), receiver);
+
+            for (long waited = 0; waited < 2 * SnapshotSender.INSTALL_NANOS; waited += 5 * SECOND) {
+                receiver.lanes.skip(5 * SECOND);
+                sender.lanes.pass(5 * SECOND);
+                arriveWithoutDisk(take(sender).subList(0, 1), receiver);
+                deliver(take(receiver), sender);
+            }
+            assertThat(sent(sender)).isEmpty();
+
+            receiver.lanes.runAll();
+            exchange(sender, receiver, envelope -> true);
+            assertInstalled(sender, receiver);
+        }
+    }
+
+    /** Receivers of older releases are silent while they install. */
+    @Test
+    void aReceiverThatHasAllBytesMayBeSilentForMinutes() {
+        try (Rig sender = withSnapshot(0);
+                Rig receiver = Rig.started(Rig.TWO)) {
+            beginTransfer(sender, receiver);
+
+            sender.lanes.pass(SnapshotSender.INSTALL_NANOS - SECOND);
+            assertThat(sent(sender)).isEmpty();
+            sender.lanes.pass(2 * SECOND);
+            assertThat(sent(sender)).containsExactly(false);
+        }
+    }
+
+    @Test
+    void aReceiverLearnsAtOnceThatItsTransferHasEnded() {
+        try (Rig sender = withSnapshot();
+                Rig receiver = Rig.started(Rig.TWO)) {
+            beginTransfer(sender, receiver);
+            sender.lanes.pass(TransferTimer.TIMEOUT_NANOS + SECOND);
+            take(sender);
+
+            receiver.lanes.pass(SECOND);
+            exchange(sender, receiver, envelope -> true);
+            receiver.lanes.pass(5 * SECOND);
+
+            assertThat(receiver.sent).isEmpty();
+        }
+    }
+
+    @Test
+    void aTransferThatMakesProgressDoesNotGiveWayToAnotherSender() {
+        try (Rig sender = withSnapshot();
+                Rig receiver = Rig.started(Rig.TWO)) {
+            beginTransfer(sender, receiver);
+            SnapshotInfo other = new SnapshotInfo(9, Bytes.EMPTY, 100, 0);
+
+            receiver.arrives(
+                    NodeId.of(3),
+                    HostMessages.OFFER,
+                    HostMessages.offer(new HostMessages.Offer(other, Bytes.utf8("or this"))));
+            receiver.lanes.runAll();
+            exchange(sender, receiver, envelope -> true);
+
+            assertInstalled(sender, receiver);
+        }
+    }
+
+    @Test
+    void anOfferThatWasDeclinedIsNotRepeatedAtOnce() {
+        try (Rig sender = withSnapshot();
+                Rig receiver = Rig.started(Rig.TWO)) {
+            offer(sender);
+            exchange(sender, receiver, envelope -> true);
+
+            offer(sender);
+            assertThat(sender.sent).isEmpty();
+            sender.lanes.pass(SECOND);
+            assertThat(sender.sent).extracting(Envelope::kind).containsExactly(HostMessages.OFFER);
+        }
+    }
+
+    private static void arriveWithoutDisk(List<Envelope> envelopes, Rig to) {
+        for (Envelope envelope : envelopes) {
+            to.arrives(envelope.from(), envelope.kind(), envelope.payload());
+            to.lanes.runAllButBackground();
         }
     }
 
@@ -215,13 +330,10 @@ class SnapshotTransferTest {
             acceptOffers(receiver);
             offer(sender);
             int[] count = {0};
-            Predicate<Envelope> everyThirdIsLost =
-                    envelope -> {
-                        count[0]++;
-                        return count[0] % 3 != 0;
-                    };
+            // The period is longer than a window, so a retry does not lose the same chunk again.
+            Predicate<Envelope> moreThanAThirdIsLost = envelope -> ++count[0] % 11 < 7;
             for (int i = 0; i < 200 && receiver.journal.position == 0; i++) {
-                exchange(sender, receiver, everyThirdIsLost);
+                exchange(sender, receiver, moreThanAThirdIsLost);
                 sender.lanes.pass(600_000_000L);
                 receiver.lanes.pass(600_000_000L);
             }
@@ -270,6 +382,25 @@ class SnapshotTransferTest {
             exchange(sender, receiver, envelope -> true);
             assertInstalled(sender, receiver);
             assertThat(receiver.engine.status().failure()).isEmpty();
+        }
+    }
+
+    @Test
+    void anInstallThatLacksSpaceIsReportedAndRepeated() {
+        try (Rig sender = withSnapshot();
+                Rig receiver = Rig.started(Rig.TWO)) {
+            receiver.journal.lacksSpace = true;
+            acceptOffers(receiver);
+            offer(sender);
+            exchange(sender, receiver, envelope -> true);
+            assertThat(receiver.engine.status().failure()).isEmpty();
+            assertThat(receiver.events)
+                    .anyMatch(event -> event.kind() == EngineEvent.Kind.SNAPSHOT_LACKS_SPACE);
+
+            receiver.journal.lacksSpace = false;
+            receiver.lanes.pass(11 * SECOND);
+            receiver.lanes.runAll();
+            assertThat(receiver.journal.content).isEqualTo(sender.journal.content);
         }
     }
 

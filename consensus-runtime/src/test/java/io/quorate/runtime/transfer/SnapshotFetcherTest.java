@@ -75,9 +75,9 @@ class SnapshotFetcherTest {
             boolean isLost = i % 3 == 1;
             if (!isLost) {
                 long end = chunk.offset() + chunk.bytes().size();
-                fetcher.onChunk(SERVER, chunk, now);
+                fetcher.onChunk(SERVER, chunk);
                 assertThat(to.receive(snapshot).size()).isEqualTo(end);
-                fetcher.onChunk(SERVER, chunk, now);
+                fetcher.onChunk(SERVER, chunk);
                 assertThat(to.receive(snapshot).size()).isEqualTo(end);
             }
             now += SECOND;
@@ -138,10 +138,20 @@ class SnapshotFetcherTest {
             now += TransferTimer.TIMEOUT_NANOS;
             step(fetcher);
         }
+        fetcher.poll(now);
         fetcher.poll(now + TransferTimer.TIMEOUT_NANOS);
 
         assertThatThrownBy(() -> fetcher.poll(now + TransferTimer.TIMEOUT_NANOS + 1))
                 .hasMessageContaining("does not respond");
+    }
+
+    @Test
+    void theTimeThatTheOwnDiskTakesDoesNotCountAgainstThePeer() throws IOException {
+        SnapshotFetcher fetcher = fetcher(take(10, "a state of more than three chunks"));
+        fetcher.poll(now);
+        fetcher.onChunk(SERVER, serve());
+
+        assertThat(fetcher.poll(now + 2 * TransferTimer.TIMEOUT_NANOS)).isFalse();
     }
 
     @Test
@@ -164,9 +174,9 @@ class SnapshotFetcherTest {
         SnapshotInfo snapshot = take(10, "ab");
         SnapshotFetcher fetcher = fetcher(snapshot);
 
-        fetcher.onChunk(NodeId.of(3), new Chunk(10, 0, Bytes.utf8("x")), now);
-        fetcher.onChunk(SERVER, new Chunk(11, 0, Bytes.utf8("x")), now);
-        fetcher.onChunk(SERVER, new Chunk(10, 0, Bytes.utf8("xyz")), now);
+        fetcher.onChunk(NodeId.of(3), new Chunk(10, 0, Bytes.utf8("x")));
+        fetcher.onChunk(SERVER, new Chunk(11, 0, Bytes.utf8("x")));
+        fetcher.onChunk(SERVER, new Chunk(10, 0, Bytes.utf8("xyz")));
 
         assertThat(to.receive(snapshot).size()).isZero();
     }
@@ -174,7 +184,7 @@ class SnapshotFetcherTest {
     @Test
     void aSnapshotWithWrongBytesIsNotPublished() throws IOException {
         SnapshotFetcher fetcher = fetcher(take(10, "ab"));
-        fetcher.onChunk(SERVER, new Chunk(10, 0, Bytes.utf8("xy")), now);
+        fetcher.onChunk(SERVER, new Chunk(10, 0, Bytes.utf8("xy")));
 
         assertThatThrownBy(() -> fetcher.poll(now)).isInstanceOf(IOException.class);
         assertThat(to.current()).isEmpty();
@@ -250,7 +260,7 @@ class SnapshotFetcherTest {
 
     private void step(SnapshotFetcher fetcher) throws IOException {
         assertThat(fetcher.poll(now)).isFalse();
-        fetcher.onChunk(SERVER, serve(), now);
+        fetcher.onChunk(SERVER, serve());
     }
 
     private Chunk serve() {
