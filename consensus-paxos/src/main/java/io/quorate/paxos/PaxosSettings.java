@@ -6,6 +6,7 @@ import io.quorate.api.SettingProblem;
 import io.quorate.api.Settings;
 import io.quorate.paxos.core.PaxosConfig;
 import io.quorate.paxos.core.Quorums;
+import io.quorate.runtime.core.CatchUpLog;
 import io.quorate.runtime.core.LeaseSettings;
 import io.quorate.runtime.core.Priority;
 import java.time.Duration;
@@ -90,6 +91,7 @@ final class PaxosSettings {
                         1_000_000_000,
                         "How many slots stay in the log behind a snapshot, for nodes a little"
                                 + " behind; 32 MiB at most."),
+                CatchUpLog.setting(),
                 Setting.number(
                         PRIORITY,
                         Priority.MAX,
@@ -149,6 +151,7 @@ final class PaxosSettings {
                 settings.size(APPLY_AHEAD),
                 settings.number(SNAPSHOT),
                 settings.number(KEPT),
+                settings.size(CatchUpLog.SETTING),
                 (int) settings.number(PRIORITY),
                 LeaseSettings.percent(settings));
     }

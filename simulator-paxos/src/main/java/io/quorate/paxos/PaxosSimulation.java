@@ -10,6 +10,7 @@ import io.quorate.paxos.core.PaxosMessage;
 import io.quorate.paxos.core.WitnessedCore;
 import io.quorate.runtime.CoreFactory;
 import io.quorate.runtime.CoreFactory.CoreContext;
+import io.quorate.runtime.core.CatchUpLog;
 import io.quorate.runtime.core.Priority;
 import io.quorate.testkit.sim.SimOptions;
 import io.quorate.testkit.sim.SimRequest;
@@ -51,7 +52,19 @@ final class PaxosSimulation {
     /** Ticks of 10 ms: heartbeats after 20 ms, elections after 120 to 240 ms. */
     static PaxosConfig config() {
         return new PaxosConfig(
-                2, 12, "majority", 16, 4_000, 400, 1_500, 4_000, 60, 10, Priority.MAX, 0);
+                2,
+                12,
+                "majority",
+                16,
+                4_000,
+                400,
+                1_500,
+                4_000,
+                60,
+                10,
+                CatchUpLog.BYTES_MAX,
+                Priority.MAX,
+                0);
     }
 
     /**

@@ -2,6 +2,7 @@ package io.quorate.paxos;
 
 import io.quorate.paxos.core.PaxosConfig;
 import io.quorate.paxos.core.PaxosCore;
+import io.quorate.runtime.core.CatchUpLog;
 import io.quorate.runtime.core.Priority;
 import io.quorate.testkit.race.Contender;
 import io.quorate.testkit.sim.SimRequest;
@@ -44,6 +45,7 @@ public final class SimulatedPaxos implements SimulatedEngine {
                         16 << 20,
                         1_000_000_000,
                         0,
+                        CatchUpLog.BYTES_MAX,
                         Priority.MAX,
                         0);
         return Optional.of(

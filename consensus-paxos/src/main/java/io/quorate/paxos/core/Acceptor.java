@@ -31,11 +31,13 @@ final class Acceptor implements Records.Replay {
     private long promised; // [durable]
     private long trimmed; // [durable]
     private long checkpointDecided; // [durable]
+
     private long newestLsn; // [rebuilt]
     private long durableLsn; // [rebuilt]
     private long promiseLsn; // [rebuilt]
     private long checkpointLsn; // [rebuilt]
     private long releasedLsn;
+    private long checkpointBytes;
     private long promisedBefore;
 
     /**
@@ -53,6 +55,11 @@ final class Acceptor implements Records.Replay {
     }
 
     // ---- recovery ----
+
+    /** Called before the replay, so that the values which the snapshot contains stay on disk. */
+    void restored(long snapshot) {
+        slots.decidedUpTo(snapshot);
+    }
 
     void replay(long lsn, Bytes record) {
         check(lsn > newestLsn, "chosen values stay: replays record %d after %d", lsn, newestLsn);
@@ -375,6 +382,7 @@ final class Acceptor implements Records.Replay {
      * Builds the {@link Promise} for a candidate, which reports the slots above {@code decided},
      * from {@code from} on.
      *
+     * @param decided all slots up to this one are chosen
      * @param inEffect the configuration that governs the slot after {@code decided}
      */
     Promise report(long ballot, long from, long decided, Configuration inEffect) {
@@ -421,9 +429,32 @@ final class Acceptor implements Records.Replay {
      */
     void trim(long upTo, long decided, Effects<PaxosMessage> effects) {
         trimTo(upTo);
+        checkpoint(decided, effects);
+    }
+
+    /**
+     * Writes a checkpoint after each window of decided slots. After a crash, the state machine may
+     * be far behind the log, and every slot that is not known to be chosen must be reported and
+     * proposed again.
+     *
+     * @param snapshot the position of the current snapshot
+     */
+    void checkpointIfDue(long decided, long snapshot, Effects<PaxosMessage> effects) {
+        boolean isDue =
+                decided - Math.max(checkpointDecided, snapshot) >= config.window()
+                        || slots.decidedBytes() - checkpointBytes >= config.windowBytes();
+        // A restart may have trimmed slots that only the state machine has, and a log must not
+        // begin after its snapshot.
+        if (isDue && decided > checkpointDecided && trimmed <= snapshot) {
+            checkpoint(decided, effects);
+        }
+    }
+
+    private void checkpoint(long decided, Effects<PaxosMessage> effects) {
         checkpointDecided = decided;
         append(Records.checkpoint(promised, trimmed, decided), effects);
         checkpointLsn = newestLsn;
+        checkpointBytes = slots.decidedBytes();
     }
 
     /** Releases the records that no slot needs, and that the checkpoint replaces. */

@@ -29,6 +29,11 @@ import org.jspecify.annotations.Nullable;
 final class Candidate {
 
     /**
+     * A sync that took longer than this many timeouts was a stall, and says nothing about the next.
+     */
+    private static final int SYNC_TIMEOUTS_MAX = 5;
+
+    /**
      * What is known about one slot: its best report (a chosen one, or else that of the highest
      * ballot), the nodes that have that value, and the highest ballot of all its reports.
      */
@@ -56,6 +61,16 @@ final class Candidate {
     private long base;
     private boolean prepared;
     private int ticks;
+    private int progressTick;
+
+    /** How long this node's own promise took to sync. The voters' disks are likely as slow. */
+    private int syncTicks;
+
+    /** The ticks at which missing values were requested again, each time from other holders. */
+    private int fetchTicks;
+
+    /** No value below this slot was missing at the last search. */
+    private long searchFrom;
 
     /**
      * @param base all slots up to this one are decided; voters report the slots above it
@@ -114,23 +129,36 @@ final class Candidate {
         return ++ticks;
     }
 
-    /**
-     * Sends a {@link Prepare} for the next part of the report to each voter whose promise is
-     * incomplete.
-     */
-    void sendPrepare(boolean onceDurable, Effects<PaxosMessage> effects) {
-        expected.forEach((voter, next) -> sendPrepare(voter, next, onceDurable, effects));
+    void onSyncTick() {
+        syncTicks++;
     }
 
-    private void sendPrepare(
-            NodeId voter, long next, boolean onceDurable, Effects<PaxosMessage> effects) {
-        if ((promisedMask & quorums.bit(voter)) == 0) {
-            if (onceDurable) {
-                effects.sendWhenDurable(voter, new Prepare(ballot, next, released));
-            } else {
-                effects.send(voter, new Prepare(ballot, next, released));
-            }
-        }
+    /** Whether no part of a promise and no value has arrived for too long. */
+    boolean isTimedOut(long timeoutTicks) {
+        return ticks - progressTick
+                > timeoutTicks + Math.min(syncTicks, SYNC_TIMEOUTS_MAX * timeoutTicks);
+    }
+
+    /**
+     * Sends each voter a {@link Prepare} for the next part of its report. If that is no longer
+     * needed, the part is empty, and only shows the voter that this attempt goes on.
+     */
+    void sendPrepare(boolean onceDurable, Effects<PaxosMessage> effects) {
+        expected.forEach(
+                (voter, next) -> {
+                    boolean isNeeded = !prepared && (promisedMask & quorums.bit(voter)) == 0;
+                    Prepare prepare =
+                            new Prepare(ballot, isNeeded ? next : lastReported() + 1, released);
+                    if (onceDurable) {
+                        effects.sendWhenDurable(voter, prepare);
+                    } else {
+                        effects.send(voter, prepare);
+                    }
+                });
+    }
+
+    private long lastReported() {
+        return reported.isEmpty() ? base : Math.max(base, reported.lastKey());
     }
 
     void add(NodeId voter, Promise promise, Effects<PaxosMessage> effects) {
@@ -148,9 +176,11 @@ final class Candidate {
         promise.reports().forEach(report -> add(voter, report));
         if (promise.next() == 0) {
             promisedMask |= quorums.bit(voter);
+            progressTick = ticks;
         } else if (promise.next() > next) {
             expected.put(voter, promise.next());
-            sendPrepare(voter, promise.next(), false, effects);
+            progressTick = ticks;
+            effects.send(voter, new Prepare(ballot, promise.next(), released));
         }
     }
 
@@ -195,14 +225,13 @@ final class Candidate {
      * Completes the collection of promises if a prepare quorum has promised, and returns whether
      * this call did so. Later promises are ignored.
      */
-    boolean prepareIfPromised(Acceptor acceptor, long decided) {
+    boolean prepareIfPromised(Acceptor acceptor, Learner learner) {
         long own = acceptor.isDurable(promiseLsn) ? quorums.bit(self) : 0;
         if (prepared || !quorums.canPrepare(promisedMask | own)) {
             return false;
         }
         prepared = true;
-        ticks = 0;
-        base = Math.max(base, decided);
+        base = Math.max(base, learner.settled());
         acceptor.slots().from(base + 1).forEach(slot -> add(self, Acceptor.reportOf(slot)));
         return true;
     }
@@ -212,26 +241,54 @@ final class Candidate {
         return base;
     }
 
-    /** Adds a value that was fetched from a voter. */
-    void add(Item item) {
-        Best best = reported.get(item.slot());
-        if (best != null
-                && best.report.ballot() == item.ballot()
-                && best.report.digest() == item.value().digest()) {
-            fetched.put(item.slot(), item);
+    /** Adds values that were fetched from a voter, and returns whether any was missing. */
+    boolean add(List<Item> items) {
+        int before = fetched.size();
+        for (Item item : items) {
+            Best best = reported.get(item.slot());
+            if (best != null
+                    && best.report.ballot() == item.ballot()
+                    && best.report.digest() == item.value().digest()) {
+                fetched.put(item.slot(), item);
+            }
         }
+        boolean anyNew = fetched.size() > before;
+        progressTick = anyNew ? ticks : progressTick;
+        return anyNew;
     }
 
-    /** The values that still have to be fetched, grouped by a node that has them. */
+    boolean hasAllValues(Acceptor acceptor) {
+        // The second search finds own values that were evicted since an earlier call.
+        return !findMissing(searchFrom, acceptor) && !findMissing(0, acceptor);
+    }
+
+    private boolean findMissing(long from, Acceptor acceptor) {
+        for (long slot : reported.tailMap(Math.max(from, base + 1)).keySet()) {
+            if (valueOf(slot, acceptor) == null) {
+                searchFrom = slot;
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Makes {@link #missing} name other nodes, since the last ones have not replied. */
+    void changeHolders() {
+        fetchTicks++;
+    }
+
+    /** The next values that have to be fetched, grouped by a node that has them. */
     Map<NodeId, List<Wanted>> missing(Acceptor acceptor) {
         Map<NodeId, List<Wanted>> missing = new TreeMap<>();
-        for (Map.Entry<Long, Best> entry : reported.tailMap(base, false).entrySet()) {
-            Best best = entry.getValue();
-            if (valueOf(entry.getKey(), acceptor) == null) {
-                List<NodeId> holders = best.holders;
-                NodeId holder = holders.get(ticks % holders.size());
+        int count = 0;
+        for (Best best : reported.tailMap(Math.max(searchFrom, base + 1)).values()) {
+            if (valueOf(best.report.slot(), acceptor) == null) {
+                NodeId holder = best.holders.get(fetchTicks % best.holders.size());
                 missing.computeIfAbsent(holder, id -> new ArrayList<>())
                         .add(new Wanted(best.report.slot(), best.report.ballot()));
+                if (++count == PaxosConfig.REPORTS_MAX) {
+                    break;
+                }
             }
         }
         return missing;
@@ -257,7 +314,7 @@ final class Candidate {
     List<Value> plan(Acceptor acceptor) {
         check(prepared, "prepared before proposing: ballot %d, base %d", ballot, base);
         List<Value> plan = new ArrayList<>();
-        long last = reported.isEmpty() ? base : Math.max(base, reported.lastKey());
+        long last = lastReported();
         for (long slot = base + 1; slot <= last; slot++) {
             Value value = valueOf(slot, acceptor);
             check(

@@ -9,8 +9,10 @@ import io.quorate.paxos.core.PaxosMessage.Learn;
 import io.quorate.paxos.core.PaxosMessage.Learned;
 import io.quorate.paxos.core.PaxosMessage.SnapshotNote;
 import io.quorate.runtime.Effects;
+import io.quorate.runtime.core.CatchUpLog;
 import io.quorate.runtime.core.LogTail;
 import io.quorate.runtime.core.SnapshotInterval;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -31,11 +33,12 @@ final class CatchUp {
     private final NodeId self;
     private final Configurations configurations;
     private final SnapshotInterval interval;
+    private final SnapshotOrigin origin;
+    private final CatchUpLog keptLog;
+    private final Clock clock;
 
     private int nextPeer;
     private int quietTicks;
-    private @Nullable NodeId installingFrom;
-    private int installingTicks;
 
     private @Nullable NodeId loadingFor;
     private long loadFirst;
@@ -45,13 +48,16 @@ final class CatchUp {
     private long snapshotPosition;
     private long snapshotRequestedAt;
 
-    CatchUp(NodeState node, SplittableRandom random) {
+    CatchUp(NodeState node, SplittableRandom random, Duration tick) {
         this.config = node.config();
         this.acceptor = node.acceptor();
         this.learner = node.learner();
         this.configurations = node.configurations();
         this.self = node.self();
         this.interval = new SnapshotInterval(config.snapshotSlots());
+        this.origin = new SnapshotOrigin(config.electionTicks(), tick);
+        this.keptLog = new CatchUpLog(config.catchUpBytes(), config.electionTicks());
+        this.clock = node.clock();
         int others = configurations.others(self).size();
         this.nextPeer = others == 0 ? 0 : random.nextInt(others);
     }
@@ -69,26 +75,39 @@ final class CatchUp {
     }
 
     boolean isInstalling() {
-        return installingFrom != null;
+        return origin.isInstalling();
     }
 
     // ---- fetching ----
 
     void tick(Effects<PaxosMessage> effects) {
-        if (installingFrom != null && --installingTicks <= 0) {
-            installingFrom = null;
+        origin.onTick(learner.isBehind());
+        if (keptLog.onTick(clock.now())) {
+            dropSlotsNoLongerKept(effects);
         }
         List<NodeId> others = configurations.others(self);
         if (!lacks(learner.firstMissing()) || others.isEmpty()) {
             quietTicks = 0;
+            remindOrigin(effects);
         } else if (++quietTicks > REQUEST_DELAY_TICKS) {
             nextPeer = (nextPeer + 1) % others.size();
-            requestMissing(others.get(nextPeer), effects);
+            requestMissing(origin.peer().orElse(others.get(nextPeer)), effects);
+        }
+    }
+
+    /**
+     * Requests a single slot from time to time while this node works off its backlog, so that the
+     * origin of its snapshot keeps the slots that are still to come.
+     */
+    private void remindOrigin(Effects<PaxosMessage> effects) {
+        if (!origin.isInstalling() && clock.now() % config.electionTicks() == 0) {
+            long first = learner.firstMissing();
+            origin.peer().ifPresent(peer -> effects.send(peer, new Learn(first, first)));
         }
     }
 
     boolean isInProgress() {
-        return installingFrom != null || lacks(learner.firstMissing());
+        return origin.peer().isPresent() || lacks(learner.firstMissing());
     }
 
     /**
@@ -98,7 +117,7 @@ final class CatchUp {
     private boolean lacks(long first) {
         boolean hasCapacity = !acceptor.isFull() || first == learner.decided() + 1;
         return first <= learner.known()
-                && installingFrom == null
+                && !origin.isInstalling()
                 && hasCapacity
                 && !acceptor.isDiskBehind();
     }
@@ -114,6 +133,9 @@ final class CatchUp {
     void onLearned(NodeId from, Learned learned, Effects<PaxosMessage> effects) {
         configurations.registerMembers(learned.items(), effects);
         learner.observeDecided(learned.decided());
+        if (!learned.items().isEmpty() || !lacks(learner.firstMissing())) {
+            origin.onLearned(from);
+        }
         boolean anyNew = acceptor.learn(learned.items(), learner.decided(), effects);
         learner.advance(effects);
         if (anyNew && learner.firstMissing() <= learned.decided()) {
@@ -122,10 +144,10 @@ final class CatchUp {
     }
 
     void onSnapshotOffered(NodeId from, SnapshotInfo snapshot, Effects<PaxosMessage> effects) {
-        boolean free = installingFrom == null || installingFrom.equals(from);
-        if (free && snapshot.position() > learner.decided() && isReadable(snapshot)) {
-            installingFrom = from;
-            installingTicks = 20 * config.electionTicks();
+        if (origin.admits(from)
+                && snapshot.position() > learner.decided()
+                && isReadable(snapshot)) {
+            origin.onOfferAccepted(from);
             effects.acceptSnapshot();
         }
     }
@@ -139,9 +161,9 @@ final class CatchUp {
         }
     }
 
-    void onSnapshotInstalled(SnapshotInfo snapshot, Effects<PaxosMessage> effects) {
+    void onSnapshotInstalled(NodeId from, SnapshotInfo snapshot, Effects<PaxosMessage> effects) {
         long position = snapshot.position();
-        installingFrom = null;
+        origin.onInstalled(from);
         track(snapshot);
         if (position > learner.decided()) {
             long promised = acceptor.promised();
@@ -167,6 +189,7 @@ final class CatchUp {
     // ---- serving ----
 
     void onLearn(NodeId from, Learn learn, Effects<PaxosMessage> effects) {
+        keptLog.onContact(from, learn.first() - 1, clock.now());
         if (learn.first() <= acceptor.trimmed()) {
             offerSnapshot(from, learn.first(), effects);
             return;
@@ -192,10 +215,15 @@ final class CatchUp {
 
     private void offerSnapshot(NodeId to, long first, Effects<PaxosMessage> effects) {
         if (snapshotPosition >= first) {
+            keptLog.onOffered(to, snapshotPosition);
             effects.sendSnapshot(to, new SnapshotNote(learner.decided()));
         } else {
             effects.takeSnapshot();
         }
+    }
+
+    void onSnapshotSent(NodeId to) {
+        keptLog.onSent(to, clock.now());
     }
 
     private void load(NodeId to, Slot first, long last, Effects<PaxosMessage> effects) {
@@ -258,11 +286,24 @@ final class CatchUp {
         long applied = learner.applied();
         check(position <= applied, "applied in order: snapshot %d, applied %d", position, applied);
         track(snapshot);
-        long least = Math.max(acceptor.trimmed(), position - config.keptSlots());
-        long upTo = LogTail.lastDropped(position, least, this::bytesAt);
-        acceptor.trim(upTo, learner.decided(), effects);
+        long usual = lastUsuallyDropped(position);
+        keptLog.enforceLimit(acceptor.trimmed(), usual, this::bytesAt, effects);
+        acceptor.trim(keptLog.lastDropped(usual), learner.decided(), effects);
         configurations.forgetBefore(position);
         release(effects);
+    }
+
+    private void dropSlotsNoLongerKept(Effects<PaxosMessage> effects) {
+        long upTo = keptLog.lastDropped(lastUsuallyDropped(snapshotPosition));
+        if (upTo > acceptor.trimmed()) {
+            acceptor.trim(upTo, learner.decided(), effects);
+            release(effects);
+        }
+    }
+
+    private long lastUsuallyDropped(long snapshot) {
+        long least = Math.max(acceptor.trimmed(), snapshot - config.keptSlots());
+        return LogTail.lastDropped(snapshot, least, this::bytesAt);
     }
 
     private long bytesAt(long position) {

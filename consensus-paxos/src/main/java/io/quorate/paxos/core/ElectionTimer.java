@@ -5,13 +5,15 @@ import io.quorate.paxos.core.PaxosMessage.Learned;
 import io.quorate.paxos.core.PaxosMessage.Probe;
 import io.quorate.paxos.core.PaxosMessage.ProbeReply;
 import io.quorate.runtime.Effects;
+import io.quorate.runtime.core.ElectionBackoff;
 import io.quorate.runtime.core.Priority;
 import java.util.List;
 import java.util.SplittableRandom;
 
 /**
  * Decides when this node starts phase 1: after an election timeout without a leader, and only if a
- * prepare quorum grants its {@link Probe}, which works like Raft's pre-vote.
+ * prepare quorum grants its {@link Probe}, which works like Raft's pre-vote. The timeout counts
+ * from the last message of a leader or candidate, and backs off while elections fail.
  */
 final class ElectionTimer {
 
@@ -23,8 +25,13 @@ final class ElectionTimer {
     private final KnownLeader leader;
     private final Support support;
     private final SplittableRandom random;
+    private final ElectionBackoff backoff = new ElectionBackoff();
 
     private long electionAt;
+
+    /** Until this tick, a candidate that has this node's promise counts as active. */
+    private long candidateExpiresAt;
+
     private int announcements;
     private long highestSeen;
     private long probing;
@@ -74,7 +81,10 @@ final class ElectionTimer {
      * @return whether this node may start phase 1 now
      */
     boolean onTick(Effects<PaxosMessage> effects) {
-        if (probing != Ballot.NONE) {
+        if (!node.acceptor().isPromiseDurable()) {
+            // The candidate cannot finish yet, and a new ballot would wait for the same disk.
+            electionAt++;
+        } else if (probing != Ballot.NONE) {
             if (clock.now() >= probeEndsAt) {
                 restart();
             }
@@ -108,10 +118,41 @@ final class ElectionTimer {
                 && support.isAllowed(node.self(), Ballot.NONE);
     }
 
-    void onProbe(NodeId from, Probe probe, Effects<PaxosMessage> effects) {
+    /** Called when this node promises a new ballot, its own or another's. */
+    void onElection() {
+        backoff.onElection();
+    }
+
+    /** Called when the leader, which may be this node, has got values chosen. */
+    void onLeaderWorks() {
+        backoff.reset();
+    }
+
+    /** The shortest election timeout at present, in ticks. */
+    long timeoutTicks() {
+        return backoff.lengthen(config.electionTicks());
+    }
+
+    /** Gives the candidate that has this node's promise more time, since it is still at work. */
+    void onPrepare() {
+        if (leader.id().isEmpty()) {
+            candidateExpiresAt = clock.now() + config.electionTicks();
+            restart();
+        }
+    }
+
+    /**
+     * @param isPreparing whether this node is a candidate itself
+     */
+    void onProbe(NodeId from, Probe probe, boolean isPreparing, Effects<PaxosMessage> effects) {
         long promised = node.acceptor().promised();
+        boolean awaitsCandidate =
+                isPreparing
+                        || (clock.now() < candidateExpiresAt
+                                && !Ballot.node(promised).equals(from));
         boolean granted =
                 !leader.isActive()
+                        && !awaitsCandidate
                         && support.isAllowed(from, Ballot.NONE)
                         && probe.ballot() > promised
                         && probe.era() >= node.configurations().current().version();
@@ -156,7 +197,8 @@ final class ElectionTimer {
         probing = Ballot.NONE;
         announcements = 0;
         long drawn = (long) config.electionTicks() + random.nextInt(config.electionTicks() + 1);
-        electionAt = clock.now() + Priority.electionTicks(drawn, config.priority());
+        electionAt =
+                clock.now() + backoff.lengthen(Priority.electionTicks(drawn, config.priority()));
     }
 
     /**

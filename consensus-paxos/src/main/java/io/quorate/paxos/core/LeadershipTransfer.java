@@ -6,6 +6,8 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.NodeId;
 import io.quorate.paxos.core.PaxosMessage.LeadNow;
 import io.quorate.runtime.Effects;
+import io.quorate.runtime.core.Priority;
+import io.quorate.runtime.core.TakeoverPause;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -18,12 +20,6 @@ import org.jspecify.annotations.Nullable;
 final class LeadershipTransfer {
 
     /**
-     * For how many election timeouts a requested transfer suspends takeovers by priority. They
-     * would undo what an operator or a full disk has sentLeadNow for.
-     */
-    private static final long TAKEOVER_PAUSE_TIMEOUTS = 600;
-
-    /**
      * @param id the ID of the request; null for a takeover by priority
      */
     private record Running(@Nullable Long id, NodeId target, long deadline) {}
@@ -31,13 +27,13 @@ final class LeadershipTransfer {
     private final NodeState node;
     private final Duration timeout;
     private final long timeoutTicks;
+    private final TakeoverPause pause;
     private @Nullable Running running;
     private boolean sentLeadNow;
-    private long givenAwayUntil;
-    private long keptUntil;
 
     LeadershipTransfer(NodeState node, Duration tick) {
         this.node = node;
+        this.pause = new TakeoverPause(node.config().electionTicks());
         this.timeoutTicks = 2L * node.config().electionTicks();
         this.timeout = tick.multipliedBy(timeoutTicks);
     }
@@ -46,23 +42,13 @@ final class LeadershipTransfer {
         return running != null;
     }
 
-    /** Whether this node has recently transferred leadership away on request. */
-    boolean isGivenAway() {
-        return node.clock().now() < givenAwayUntil;
-    }
-
-    /** Whether this node has recently received leadership on request. */
-    boolean isKept() {
-        return node.clock().now() < keptUntil;
+    TakeoverPause pause() {
+        return pause;
     }
 
     /** Called on the target when it accepts a {@link LeadNow}. */
-    void accepted(boolean requested) {
-        keptUntil = requested ? takeoverPauseEnd() : 0;
-    }
-
-    private long takeoverPauseEnd() {
-        return node.clock().now() + TAKEOVER_PAUSE_TIMEOUTS * node.config().electionTicks();
+    void accepted(NodeId from, boolean requested) {
+        pause.onReceived(from, requested, node.clock().now());
     }
 
     /** Starts a requested transfer to {@code target}, or refuses the request. */
@@ -72,7 +58,7 @@ final class LeadershipTransfer {
         } else if (!leading.configuration().isVoter(target)) {
             effects.refuse(id, new ConsensusError.Invalid("node " + target + " does not vote"));
         } else if (leading.peers().neverLeads(target)) {
-            effects.refuse(id, neverLeads(target));
+            effects.refuse(id, Priority.neverLeads(target));
         } else if (running != null && running.id() != null) {
             effects.refuse(id, new ConsensusError.Overloaded("transfers of leadership", 1));
         } else {
@@ -114,14 +100,10 @@ final class LeadershipTransfer {
     void declined(NodeId by, Effects<PaxosMessage> effects) {
         if (running != null && running.target().equals(by)) {
             if (running.id() != null) {
-                effects.refuse(running.id(), neverLeads(by));
+                effects.refuse(running.id(), Priority.neverLeads(by));
             }
             running = null;
         }
-    }
-
-    private static ConsensusError neverLeads(NodeId node) {
-        return new ConsensusError.Invalid("node " + node + " has priority 0, it never leads");
     }
 
     void onTick(Effects<PaxosMessage> effects) {
@@ -135,17 +117,13 @@ final class LeadershipTransfer {
 
     /** Called when the known leader changes. Completes the transfer if any node leads now. */
     void leaderIs(Optional<NodeId> leader, String why, Effects<PaxosMessage> effects) {
-        if (leader.equals(Optional.of(node.self()))) {
-            givenAwayUntil = 0;
-        } else if (leader.isPresent()) {
-            keptUntil = 0;
-        }
+        leader.ifPresent(known -> pause.onLeader(known.equals(node.self())));
         if (running == null || leader.isEmpty()) {
             return;
         }
         Long id = running.id();
         if (id != null && leader.get().equals(running.target())) {
-            givenAwayUntil = takeoverPauseEnd();
+            pause.onGivenAway(node.clock().now());
             effects.complete(id);
         } else if (id != null) {
             effects.giveUp(id, new ConsensusError.LeadershipLost(why));

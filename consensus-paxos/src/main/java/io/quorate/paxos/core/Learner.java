@@ -30,6 +30,9 @@ final class Learner {
     private long applied;
     private long known;
 
+    /** All slots up to this one are chosen. It saves {@link #firstMissing} a long search. */
+    private long chosen;
+
     /**
      * The newest commit that a leader has announced: its proposals in {@code commitBallot} above
      * {@code commitBase} and up to {@code commitUpTo} are chosen.
@@ -129,6 +132,7 @@ final class Learner {
             }
             handOn(slot, effects);
         }
+        chosen = firstMissing() - 1;
         observeDecided(decided);
     }
 
@@ -192,14 +196,29 @@ final class Learner {
 
     /** The first slot that is not known to be chosen here. */
     long firstMissing() {
-        long next = decided + 1;
-        for (Slot slot : acceptor.slots().from(next)) {
-            if (slot.number != next || !slot.chosen) {
-                break;
-            }
+        long next = Math.max(decided, chosen) + 1;
+        while (isChosen(next)) {
             next++;
         }
         return next;
+    }
+
+    private boolean isChosen(long number) {
+        Slot slot = acceptor.slots().get(number);
+        return slot != null && slot.chosen;
+    }
+
+    /**
+     * The slot up to which phase 1 has nothing to recover. Chosen slots count even while they wait
+     * for the state machine, up to the first configuration, since that is not in effect yet.
+     */
+    long settled() {
+        for (Slot slot : acceptor.slots().between(decided + 1, chosen)) {
+            if (slot.value != null && slot.value.kind() == Value.Kind.CONFIGURATION) {
+                return slot.number - 1;
+            }
+        }
+        return Math.max(decided, chosen);
     }
 
     /** The last slot of the gap that begins at {@code first}. */

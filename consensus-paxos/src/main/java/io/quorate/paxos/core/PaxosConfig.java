@@ -17,6 +17,7 @@ import io.quorate.runtime.core.Priority;
  * @param snapshotSlots after how many applied slots a snapshot of a small state is taken
  * @param keptSlots how many slots that a snapshot contains stay in the log, for nodes that lag
  *     slightly
+ * @param catchUpBytes how many more bytes of slots stay for a node that was sent a snapshot
  * @param priority 0 never leads; a higher priority, up to {@link Priority#MAX}, shortens the
  *     election timeout
  * @param leasePercent how much of the time of a lease promise a leader relies on, in percent; 0
@@ -33,6 +34,7 @@ public record PaxosConfig(
         long applyAheadBytes,
         long snapshotSlots,
         long keptSlots,
+        long catchUpBytes,
         int priority,
         int leasePercent) {
 
@@ -49,6 +51,7 @@ public record PaxosConfig(
                 || applyAheadBytes < 1
                 || snapshotSlots < 1
                 || keptSlots < 0
+                || catchUpBytes < 0
                 || priority < 0
                 || priority > Priority.MAX
                 || leasePercent < 0
@@ -69,6 +72,7 @@ public record PaxosConfig(
                 applyAheadBytes,
                 snapshotSlots,
                 keptSlots,
+                catchUpBytes,
                 otherPriority,
                 otherLeasePercent);
     }

@@ -69,7 +69,7 @@ public final class PaxosCore implements ProtocolCore<PaxosMessage> {
         this.node =
                 new NodeState(
                         context.self(), config, new Clock(), acceptor, learner, configurations);
-        this.catchUp = new CatchUp(node, random);
+        this.catchUp = new CatchUp(node, random, tick);
         this.leader = new KnownLeader(node);
         this.leasePromise = new LeasePromise(tick, config.electionTicks(), config.leasePercent());
         Support support = new Support(acceptor, node.clock(), leasePromise);
@@ -111,6 +111,7 @@ public final class PaxosCore implements ProtocolCore<PaxosMessage> {
                             String.valueOf(e.getMessage()))
                     .asException();
         }
+        acceptor.restored(snapshotAtStart);
         catchUp.track(snapshot);
     }
 
@@ -174,6 +175,7 @@ public final class PaxosCore implements ProtocolCore<PaxosMessage> {
         learner.advance(effects);
         roles.followMembers(effects);
         reads.release(effects);
+        acceptor.checkpointIfDue(learner.decided(), catchUp.snapshotPosition(), effects);
         acceptor.slots().forgetBelow(wantedFrom());
     }
 
@@ -252,7 +254,7 @@ public final class PaxosCore implements ProtocolCore<PaxosMessage> {
     @Override
     public void onSnapshotInstalled(
             NodeId from, SnapshotInfo snapshot, Effects<PaxosMessage> effects) {
-        catchUp.onSnapshotInstalled(snapshot, effects);
+        catchUp.onSnapshotInstalled(from, snapshot, effects);
         roles.onLearned();
         learner.advance(effects);
     }
@@ -260,7 +262,7 @@ public final class PaxosCore implements ProtocolCore<PaxosMessage> {
     @Override
     public void onSnapshotSent(
             NodeId to, SnapshotInfo snapshot, boolean complete, Effects<PaxosMessage> effects) {
-        // Nothing to do: a node that still lacks slots requests them again.
+        catchUp.onSnapshotSent(to);
     }
 
     // ---- status ----

@@ -60,7 +60,7 @@ public sealed interface PaxosMessage {
      * [{@code from}, {@code next}). It omits the slots that the sender knows to be decided.
      *
      * @param next the first slot of the next part of the report; 0 if the report is complete
-     * @param decided the sender's decided position
+     * @param decided the sender has the chosen values of all slots up to this one
      * @param version the version of the configuration that governs the slot after {@code decided}
      * @param configuration that configuration, encoded; empty for the group's initial one
      */

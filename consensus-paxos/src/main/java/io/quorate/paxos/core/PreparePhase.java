@@ -54,7 +54,7 @@ final class PreparePhase {
         Candidate started =
                 new Candidate(
                         ballot,
-                        node.learner().decided(),
+                        node.learner().settled(),
                         node.acceptor().newestLsn(),
                         released,
                         node.configurations().current(),
@@ -100,15 +100,14 @@ final class PreparePhase {
     /**
      * Adds fetched values.
      *
-     * @return whether they belong to the running attempt
+     * @return whether the running attempt lacked any of them
      */
     boolean onValues(Values values) {
         Candidate candidate = running;
         if (candidate == null || !candidate.isPrepared() || values.ballot() != candidate.ballot()) {
             return false;
         }
-        values.items().forEach(candidate::add);
-        return true;
+        return candidate.add(values.items());
     }
 
     /**
@@ -141,11 +140,11 @@ final class PreparePhase {
     }
 
     private Outcome advance(Candidate candidate, Effects<PaxosMessage> effects) {
-        boolean first = candidate.prepareIfPromised(node.acceptor(), node.learner().decided());
+        boolean first = candidate.prepareIfPromised(node.acceptor(), node.learner());
         if (!candidate.isPrepared()) {
             return Outcome.OPEN;
         }
-        if (candidate.missing(node.acceptor()).isEmpty()) {
+        if (candidate.hasAllValues(node.acceptor())) {
             return Outcome.WON;
         }
         if (first) {
@@ -190,26 +189,31 @@ final class PreparePhase {
     }
 
     /**
-     * Handles a tick: resends requests at intervals.
+     * Handles a tick: resends requests at intervals, which also keeps the voters from campaigning.
      *
+     * @param timeoutTicks how long the attempt may go on without progress
      * @return false if the attempt has timed out
      */
-    boolean onTick(Effects<PaxosMessage> effects) {
+    boolean onTick(long timeoutTicks, Effects<PaxosMessage> effects) {
         Candidate candidate = running;
-        if (candidate == null || !node.acceptor().isDurable(candidate.promiseLsn())) {
+        if (candidate == null) {
+            return true;
+        }
+        if (!node.acceptor().isDurable(candidate.promiseLsn())) {
             // No Prepare has been sent yet, since it waits for this node's promise to be durable. A
             // new ballot would only wait for the same slow disk again.
+            candidate.onSyncTick();
             return true;
         }
         int ticks = candidate.tick();
-        if (ticks > 2 * node.config().electionTicks()) {
+        if (candidate.isTimedOut(timeoutTicks)) {
             return false;
         }
         if (ticks % Math.max(2, node.config().heartbeatTicks()) == 0) {
+            candidate.sendPrepare(false, effects);
             if (candidate.isPrepared()) {
+                candidate.changeHolders();
                 fetch(effects);
-            } else {
-                candidate.sendPrepare(true, effects);
             }
         }
         return true;

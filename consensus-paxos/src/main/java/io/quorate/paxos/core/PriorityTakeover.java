@@ -13,12 +13,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class PriorityTakeover {
 
-    /**
-     * The election timeouts between two transfers, so that a failing transfer is not retried
-     * constantly.
-     */
-    private static final int PAUSE = 20;
-
     private final NodeState node;
     private final KnownLeader leader;
     private final LeadershipTransfer transfer;
@@ -38,7 +32,7 @@ final class PriorityTakeover {
     // ---- on the leader ----
 
     void onTick(Leadership leading, Effects<PaxosMessage> effects) {
-        if (priority == Priority.MAX || transfer.isKept()) {
+        if (priority == Priority.MAX) {
             return;
         }
         long now = node.clock().now();
@@ -58,19 +52,21 @@ final class PriorityTakeover {
         NodeId successor = best;
         if (successor != null) {
             best = null;
-            queryAt = now + (long) PAUSE * electionTicks;
+            queryAt = now + (long) Priority.RETRY_TIMEOUTS * electionTicks;
             transfer.begin(successor);
         } else if (now >= queryAt) {
             queryAt = now + electionTicks;
             for (NodeId peer : leading.peers().ids()) {
-                effects.send(peer, new PriorityQuery(ballot, priority));
+                if (transfer.pause().mayYieldTo(peer, now)) {
+                    effects.send(peer, new PriorityQuery(ballot, priority));
+                }
             }
         }
     }
 
     /** Whether the next tick begins a transfer. */
     boolean hasSuccessor() {
-        return best != null && !transfer.isKept();
+        return best != null;
     }
 
     /**
@@ -83,6 +79,7 @@ final class PriorityTakeover {
                 && reply.ballot() == leading.ballot()
                 && reply.ballot() == ballot
                 && reply.priority() > toBeat
+                && transfer.pause().mayYieldTo(from, node.clock().now())
                 && leading.isNear(from)) {
             best = from;
             bestPriority = reply.priority();
@@ -94,7 +91,7 @@ final class PriorityTakeover {
     void onPriorityQuery(NodeId from, PriorityQuery query, Effects<PaxosMessage> effects) {
         if (node.isVoter()
                 && priority > query.priority()
-                && !transfer.isGivenAway()
+                && transfer.pause().mayClaim(node.clock().now())
                 && leader.is(from, query.ballot())
                 && !node.learner().isBehind()) {
             effects.send(from, new PriorityReply(query.ballot(), priority));

@@ -68,9 +68,9 @@ final class Proposer {
      * Whether an accept quorum is in contact. Always true while a chosen configuration is taking
      * effect.
      */
-    boolean reachesQuorum() {
+    boolean reachesQuorum(long timeoutTicks) {
         return leadership.chosenNext().isPresent()
-                || leadership.reachesQuorum(node.clock().now(), node.config().electionTicks());
+                || leadership.reachesQuorum(node.clock().now(), timeoutTicks);
     }
 
     /**
@@ -89,7 +89,7 @@ final class Proposer {
     boolean isStuck() {
         long now = node.clock().now();
         int electionTicks = node.config().electionTicks();
-        return node.learner().decided() < leadership.floor()
+        return node.learner().firstMissing() <= leadership.floor()
                 && now % (4L * electionTicks) == 0
                 && !leadership.peers().isKnown(leadership.floor(), now, electionTicks);
     }

@@ -35,7 +35,7 @@ record Receiver(
 
     @Override
     public void onProbe(NodeId from, Probe probe, Effects<PaxosMessage> effects) {
-        timer.onProbe(from, probe, effects);
+        timer.onProbe(from, probe, roles.isCandidate(), effects);
     }
 
     @Override

@@ -76,6 +76,10 @@ final class Roles {
         this.reads = reads;
     }
 
+    boolean isCandidate() {
+        return preparing.isRunning();
+    }
+
     // ---- changes ----
 
     /** Follows this leader, or none, from any previous role. */
@@ -119,6 +123,7 @@ final class Roles {
         stepDown("campaigns with ballot " + Ballot.text(ballot), effects);
         timer.observeBallot(ballot);
         node.acceptor().promise(ballot, effects);
+        timer.onElection();
         effects.event(
                 EngineEvent.Kind.ROLE_CHANGED,
                 node.learner().decided(),
@@ -189,7 +194,10 @@ final class Roles {
 
     private void tickLeader(Proposer leading, boolean installing, Effects<PaxosMessage> effects) {
         leading.leadership().tickLease(node.clock().now());
-        if (!leading.reachesQuorum()) {
+        if (leading.leadership().isComplete()) {
+            timer.onLeaderWorks();
+        }
+        if (!leading.reachesQuorum(timer.timeoutTicks())) {
             stepDown("cannot reach a quorum", effects);
         } else if (leading.takePrepareDue()
                 || (!preparing.isRunning() && !installing && leading.isStuck())) {
@@ -205,7 +213,7 @@ final class Roles {
     }
 
     private void tickPreparing(Effects<PaxosMessage> effects) {
-        if (!preparing.onTick(effects)) {
+        if (!preparing.onTick(2 * timer.timeoutTicks(), effects)) {
             stepDown("won no quorum in time", effects);
         }
     }
@@ -234,9 +242,7 @@ final class Roles {
     void onValues(Values values, Effects<PaxosMessage> effects) {
         if (preparing.onValues(values)) {
             leadIfPrepared(effects);
-            if (!values.items().isEmpty()) {
-                preparing.fetch(effects);
-            }
+            preparing.fetch(effects);
         }
     }
 
@@ -274,7 +280,7 @@ final class Roles {
                 && Priority.mayLead(node.config().priority())
                 && leader.is(from, request.ballot())
                 && !preparing.isRunning()) {
-            transfer.accepted(request.requested());
+            transfer.accepted(from, request.requested());
             prepare(request.ballot(), effects);
         }
     }

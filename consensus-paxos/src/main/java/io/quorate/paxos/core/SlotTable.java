@@ -17,6 +17,7 @@ final class SlotTable {
     private final long cacheBytes;
     private long openBytes;
     private long cachedBytes;
+    private long decidedBytes;
     private long evictNext = 1;
     private long decided;
 
@@ -52,6 +53,11 @@ final class SlotTable {
         return openBytes;
     }
 
+    /** The size of all values that were decided since the start. */
+    long decidedBytes() {
+        return decidedBytes;
+    }
+
     void setValue(Slot slot, Value value) {
         dropValue(slot);
         slot.digest = value.digest();
@@ -80,6 +86,7 @@ final class SlotTable {
         openBytes -= slot.size;
         check(openBytes >= 0, "proposals in bounds: %d bytes open above %d", openBytes, decided);
         cachedBytes += slot.size;
+        decidedBytes += slot.size;
         while (cachedBytes > cacheBytes && evictNext <= decided) {
             dropOldestValue();
         }

@@ -62,13 +62,15 @@ final class Voting {
             }
             roles.follow(Optional.empty(), "promised ballot " + Ballot.text(ballot), effects);
             acceptor.promise(ballot, effects);
+            timer.onElection();
         }
+        timer.onPrepare();
         effects.sendWhenDurable(
                 from,
                 acceptor.report(
                         ballot,
                         prepare.from(),
-                        learner.decided(),
+                        learner.settled(),
                         node.configurations().current()));
     }
 
@@ -100,6 +102,9 @@ final class Voting {
             return;
         }
         boolean newPromise = ballot > acceptor.promised();
+        if (accept.committed() > accept.base()) {
+            timer.onLeaderWorks();
+        }
         if (ballot != lastBallot || accept.seq() > lastSeq) {
             lastBallot = ballot;
             lastSeq = accept.seq();

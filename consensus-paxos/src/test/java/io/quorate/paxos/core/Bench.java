@@ -11,6 +11,7 @@ import io.quorate.api.ReadMode;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.runtime.CoreFactory.CoreContext;
 import io.quorate.runtime.Effects;
+import io.quorate.runtime.core.CatchUpLog;
 import io.quorate.runtime.core.Priority;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -90,7 +91,19 @@ final class Bench implements Effects<PaxosMessage> {
     /** Elections after 100 ms. */
     static PaxosConfig config(String quorum) {
         return new PaxosConfig(
-                2, 10, quorum, 8, 10_000, 1_000, 10_000, 10_000, 1_000, 5, Priority.MAX, 0);
+                2,
+                10,
+                quorum,
+                8,
+                10_000,
+                1_000,
+                10_000,
+                10_000,
+                1_000,
+                5,
+                CatchUpLog.BYTES_MAX,
+                Priority.MAX,
+                0);
     }
 
     /** Node 1 of so many, with this priority. */

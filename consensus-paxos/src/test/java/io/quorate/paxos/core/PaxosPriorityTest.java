@@ -221,6 +221,26 @@ class PaxosPriorityTest {
         assertThat(leadersWithin(nodes, 2_000)).startsWith(N3).endsWith(N1);
     }
 
+    @Test
+    void aNodeThatHandsOverAtItsShutdownTakesOverWhenItIsBack() {
+        Map<NodeId, Bench> nodes = new TreeMap<>();
+        for (NodeId id : List.of(N1, N2, N3)) {
+            nodes.put(
+                    id,
+                    Bench.of(
+                            id,
+                            3,
+                            Bench.config("majority").withPriority(id.equals(N1) ? 100 : 50)));
+        }
+        assertThat(leadersWithin(nodes, 1_000)).endsWith(N1);
+        nodes.get(N1).transfer(9, N3);
+        assertThat(leadersWithin(nodes, 100)).endsWith(N3);
+
+        nodes.get(N1).crash(0);
+
+        assertThat(leadersWithin(nodes, 100)).containsExactly(N3, N1);
+    }
+
     /** Lets so many ticks pass in which all messages arrive; gives who led, one after the other. */
     private static List<NodeId> leadersWithin(Map<NodeId, Bench> nodes, int ticks) {
         List<NodeId> leaders = new ArrayList<>();

@@ -6,6 +6,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.NodeId;
 import io.quorate.paxos.core.PaxosMessage.Accept;
 import io.quorate.paxos.core.PaxosMessage.Accepted;
+import io.quorate.runtime.core.CatchUpLog;
 import io.quorate.runtime.core.Priority;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +36,7 @@ class SlotMemoryTest {
                             100 * MIB,
                             1_000,
                             5,
+                            CatchUpLog.BYTES_MAX,
                             Priority.MAX,
                             0));
     private long ballot;

@@ -12,6 +12,8 @@ import io.quorate.runtime.CoreFactory.CoreContext;
 import io.quorate.runtime.Input;
 import io.quorate.runtime.MessageCodec;
 import io.quorate.runtime.ProtocolCore;
+import io.quorate.runtime.core.CatchUpLog;
+import io.quorate.runtime.core.ElectionBackoff;
 import io.quorate.runtime.core.Priority;
 import io.quorate.testkit.search.Facts;
 import io.quorate.testkit.search.RuleBroken;
@@ -38,6 +40,7 @@ public final class SearchedPaxos implements SearchedProtocol<PaxosMessage, Paxos
                     1 << 20,
                     1_000,
                     10,
+                    CatchUpLog.BYTES_MAX,
                     Priority.MAX,
                     0);
 
@@ -197,7 +200,7 @@ public final class SearchedPaxos implements SearchedProtocol<PaxosMessage, Paxos
 
     @Override
     public void timeOut(SearchedNode<PaxosMessage> node) {
-        int ticksMax = 4 * CONFIG.electionTicks();
+        int ticksMax = 4 * ElectionBackoff.FACTOR_MAX * CONFIG.electionTicks();
         for (int i = 0; i < ticksMax; i++) {
             for (SearchedNode.Sent<PaxosMessage> sent : node.take(new Input.Tick<>())) {
                 if (sent.message() instanceof Probe probe) {
@@ -231,6 +234,7 @@ public final class SearchedPaxos implements SearchedProtocol<PaxosMessage, Paxos
                 || fieldName.endsWith("At")
                 || fieldName.endsWith("Tick")
                 || fieldName.endsWith("Ticks")
+                || fieldName.equals("backoff")
                 || fieldName.equals("witness");
     }
 
