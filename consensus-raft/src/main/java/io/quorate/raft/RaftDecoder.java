@@ -20,6 +20,7 @@ import io.quorate.raft.v1.ReadIndexResponse;
 import io.quorate.raft.v1.SnapshotOffer;
 import io.quorate.raft.v1.VoteReply;
 import io.quorate.raft.v1.VoteRequest;
+import io.quorate.runtime.core.Priority;
 import java.io.IOException;
 
 /**
@@ -73,7 +74,10 @@ final class RaftDecoder {
                     throw new IllegalArgumentException("entries, and something beside them");
             case APPEND_ENTRIES_REPLY -> appendReply(envelope.getAppendEntriesReply());
             case INSTALL_SNAPSHOT -> install(envelope.getInstallSnapshot());
-            case TIMEOUT_NOW -> new TimeoutNow(number(envelope.getTimeoutNow().getTerm()));
+            case TIMEOUT_NOW ->
+                    new TimeoutNow(
+                            number(envelope.getTimeoutNow().getTerm()),
+                            !envelope.getTimeoutNow().getAutomatic());
             case READ_INDEX -> readIndex(envelope.getReadIndex());
             case READ_INDEX_REPLY -> readIndexReply(envelope.getReadIndexReply());
             case BODY_NOT_SET -> throw new IllegalArgumentException("a message of no known kind");
@@ -105,7 +109,16 @@ final class RaftDecoder {
                 number(reply.getConflictTerm()),
                 number(reply.getSession()),
                 number(reply.getSequence()),
-                number(reply.getPromiseMillis()));
+                number(reply.getPromiseMillis()),
+                reply.hasPriority() ? priority(reply.getPriority()) : AppendEntriesReply.NO_CLAIM);
+    }
+
+    private static int priority(int priority) {
+        if (priority < 0 || priority > Priority.MAX) {
+            throw new IllegalArgumentException(
+                    "priority " + Integer.toUnsignedString(priority) + " is out of range");
+        }
+        return priority;
     }
 
     private static InstallSnapshot install(SnapshotOffer offer) {

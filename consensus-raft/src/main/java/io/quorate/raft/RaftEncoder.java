@@ -88,19 +88,21 @@ final class RaftEncoder implements RaftMessage.Encoder {
 
     @Override
     public Bytes encode(AppendEntriesReply message) {
-        return bytes(
-                RaftEnvelope.newBuilder()
-                        .setAppendEntriesReply(
-                                AppendReply.newBuilder()
-                                        .setTerm(message.term())
-                                        .setSuccess(message.success())
-                                        .setPrevLogIndex(message.prevLogIndex())
-                                        .setMatchIndex(message.matchIndex())
-                                        .setConflictIndex(message.conflictIndex())
-                                        .setConflictTerm(message.conflictTerm())
-                                        .setSession(message.session())
-                                        .setSequence(message.sequence())
-                                        .setPromiseMillis(message.promiseMillis())));
+        AppendReply.Builder reply =
+                AppendReply.newBuilder()
+                        .setTerm(message.term())
+                        .setSuccess(message.success())
+                        .setPrevLogIndex(message.prevLogIndex())
+                        .setMatchIndex(message.matchIndex())
+                        .setConflictIndex(message.conflictIndex())
+                        .setConflictTerm(message.conflictTerm())
+                        .setSession(message.session())
+                        .setSequence(message.sequence())
+                        .setPromiseMillis(message.promiseMillis());
+        if (message.priority() != AppendEntriesReply.NO_CLAIM) {
+            reply.setPriority(message.priority());
+        }
+        return bytes(RaftEnvelope.newBuilder().setAppendEntriesReply(reply));
     }
 
     @Override
@@ -118,7 +120,10 @@ final class RaftEncoder implements RaftMessage.Encoder {
     public Bytes encode(TimeoutNow message) {
         return bytes(
                 RaftEnvelope.newBuilder()
-                        .setTimeoutNow(TimeoutNowRequest.newBuilder().setTerm(message.term())));
+                        .setTimeoutNow(
+                                TimeoutNowRequest.newBuilder()
+                                        .setTerm(message.term())
+                                        .setAutomatic(!message.requested())));
     }
 
     @Override

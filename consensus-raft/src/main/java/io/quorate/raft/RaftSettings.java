@@ -8,6 +8,7 @@ import io.quorate.raft.core.RaftConfig.Elections;
 import io.quorate.raft.core.RaftConfig.Flow;
 import io.quorate.raft.core.RaftConfig.Retention;
 import io.quorate.raft.core.RaftConfig.Timing;
+import io.quorate.runtime.core.CatchUpLog;
 import io.quorate.runtime.core.LeaseSettings;
 import io.quorate.runtime.core.Priority;
 import java.time.Duration;
@@ -82,8 +83,8 @@ final class RaftSettings {
                         Priority.MAX,
                         0,
                         Priority.MAX,
-                        "How soon this node tries to lead: a lower priority waits up to twice"
-                                + " as long. With 0 it leads only after a transfer."),
+                        "The reachable node with the highest priority leads; a node with 0 only if"
+                                + " its leader has no one else to hand over to. Each node has its own."),
                 Setting.size(
                         BATCH, 1 << 20, 1, 64 << 20, "How many bytes of entries one message has."),
                 Setting.number(
@@ -134,7 +135,8 @@ final class RaftSettings {
                         0,
                         1_000_000_000,
                         "How many entries stay behind a snapshot, for peers a little behind; 32 MiB"
-                                + " at most."));
+                                + " at most."),
+                CatchUpLog.setting());
     }
 
     private static Setting duration(
@@ -202,7 +204,8 @@ final class RaftSettings {
                 new Retention(
                         settings.size(CACHE_BYTES),
                         (int) settings.number(SNAPSHOT_ENTRIES),
-                        (int) settings.number(KEPT_ENTRIES)));
+                        (int) settings.number(KEPT_ENTRIES),
+                        settings.size(CatchUpLog.SETTING)));
     }
 
     /** Rounded up, so that a longer duration is never fewer ticks. */

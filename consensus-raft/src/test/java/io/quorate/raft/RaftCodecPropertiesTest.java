@@ -41,9 +41,18 @@ class RaftCodecPropertiesTest {
                 new RaftMessage.RequestVoteReply(n[0], flag),
                 appendEntries(n, commands),
                 new RaftMessage.AppendEntriesReply(
-                        n[0], flag, n[1], n[2], n[3], n[4], n[5], n[6], n[7]),
+                        n[0],
+                        flag,
+                        n[1],
+                        n[2],
+                        n[3],
+                        n[4],
+                        n[5],
+                        n[6],
+                        n[7],
+                        (int) (n[7] % 102) - 1),
                 new RaftMessage.InstallSnapshot(n[0], n[1], n[2]),
-                new RaftMessage.TimeoutNow(n[0]),
+                new RaftMessage.TimeoutNow(n[0], flag),
                 new RaftMessage.ReadIndex(n[0], n[1], n[2]),
                 new RaftMessage.ReadIndexReply(n[0], n[1], n[2], flag, n[3]));
     }

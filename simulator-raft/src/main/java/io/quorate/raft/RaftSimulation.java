@@ -1,5 +1,6 @@
 package io.quorate.raft;
 
+import io.quorate.api.NodeId;
 import io.quorate.raft.core.RaftConfig;
 import io.quorate.raft.core.RaftCore;
 import io.quorate.raft.core.RaftInvariant;
@@ -8,6 +9,7 @@ import io.quorate.raft.core.RaftMessage;
 import io.quorate.testkit.sim.SimOptions;
 import io.quorate.testkit.sim.SimRequest;
 import io.quorate.testkit.sim.Simulation;
+import java.util.function.Function;
 
 /** Raft nodes in simulated worlds, with small limits so that much happens in little time. */
 final class RaftSimulation {
@@ -17,6 +19,9 @@ final class RaftSimulation {
      * slow.
      */
     static final int LEASE_PERCENT = 66;
+
+    /** The priority of each node, from node 1 on, in the worlds where they differ. */
+    private static final int[] PRIORITIES = {60, 100, 30, 1, 80, 50, 100};
 
     /** Ticks of 10 ms: heartbeats after 20 ms, elections after 120 to 240 ms. */
     static final RaftConfig USUAL = config(true, 400, 60, 10).withLeases(LEASE_PERCENT);
@@ -54,7 +59,15 @@ final class RaftSimulation {
     private RaftSimulation() {}
 
     static Simulation<RaftMessage> of(SimOptions options, RaftConfig config) {
-        return Simulation.of(options, context -> new RaftCore(context, config), new RaftCodec())
+        return of(options, id -> config);
+    }
+
+    private static Simulation<RaftMessage> of(
+            SimOptions options, Function<NodeId, RaftConfig> configs) {
+        return Simulation.of(
+                        options,
+                        context -> new RaftCore(context, configs.apply(context.self())),
+                        new RaftCodec())
                 .withInvariant(RaftInvariant::new);
     }
 
@@ -69,7 +82,13 @@ final class RaftSimulation {
         SimOptions usual = SimOptions.DEFAULT.withNodes(1, 7);
         SimOptions options =
                 request.applyTo(config.elections().leasePercent() > 0 ? usual.withLeases() : usual);
-        return of(operated ? options.withOperator() : options, config)
+        Function<NodeId, RaftConfig> configs =
+                id ->
+                        seed % 4 == 3
+                                ? config.withPriority(
+                                        PRIORITIES[(id.value() - 1) % PRIORITIES.length])
+                                : config;
+        return of(operated ? options.withOperator() : options, configs)
                 .repairing(new RaftLogFormat());
     }
 }

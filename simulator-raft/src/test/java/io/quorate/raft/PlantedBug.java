@@ -75,8 +75,8 @@ record PlantedBug(String name, String file, String right, String wrong, Mix mix)
                     .was("quorumOf(replication::matchIndex, log.durableIndex())")
                     .is("quorumOf(replication::matchIndex, log.lastIndex())"),
             bug("acknowledgements leave before they are durable", "RaftMessage")
-                    .was("long promiseMillis) implements" + DURABLE)
-                    .is("long promiseMillis) implements" + AT_ONCE),
+                    .was("int priority) implements" + DURABLE)
+                    .is("int priority) implements" + AT_ONCE),
             bug("acknowledgements of an older term count", "Receiver")
                     .in(Mix.ECHOES)
                     .was("if (reply.term() == node.term()) { node.role().onAppendEntriesReply(")

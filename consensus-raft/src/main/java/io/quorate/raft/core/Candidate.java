@@ -97,7 +97,8 @@ final class Candidate implements Role {
             return;
         }
         elapsedTicks++;
-        if (elapsedTicks >= timeoutTicks) {
+        // The voters must sync their votes, and their disks are likely as slow as this one.
+        if (elapsedTicks >= timeoutTicks + (isPreVote ? 0 : node.syncTicks())) {
             node.campaign(effects);
         }
     }

@@ -1,26 +1,36 @@
 package io.quorate.raft.core;
 
+import io.quorate.runtime.core.ElectionBackoff;
 import io.quorate.runtime.core.Priority;
 import java.util.SplittableRandom;
 
 /**
  * The election timeout (§5.2): a random number of ticks, which is larger for a node with a lower
- * priority.
+ * priority, and while elections fail.
  */
 final class ElectionTimeout {
 
     private final RaftConfig config;
     private final SplittableRandom random;
+    private final ElectionBackoff backoff = new ElectionBackoff();
 
     ElectionTimeout(RaftConfig config, long seed) {
         this.config = config;
         this.random = new SplittableRandom(seed);
     }
 
+    void onNewTerm() {
+        backoff.onElection();
+    }
+
+    void onLeader() {
+        backoff.reset();
+    }
+
     /** Draws the next timeout, in ticks. */
     long draw() {
         RaftConfig.Timing timing = config.timing();
         long drawn = random.nextInt(timing.electionTicksMin(), timing.electionTicksMax() + 1);
-        return Priority.electionTicks(drawn, config.elections().priority());
+        return backoff.lengthen(Priority.electionTicks(drawn, config.elections().priority()));
     }
 }

@@ -2,7 +2,7 @@ package io.quorate.raft.core;
 
 import io.quorate.runtime.core.Priority;
 
-/** Decides whether this node may start an election. */
+/** Decides whether this node may start an election, and whether it claims leadership. */
 final class Eligibility {
 
     private final RaftNode node;
@@ -38,5 +38,20 @@ final class Eligibility {
                 && Priority.mayLead(node.config().elections().priority())
                 && !node.leasePromise().holds(node.now())
                 && node.journal().stalledTicks() <= node.config().timing().electionTicksMax();
+    }
+
+    /**
+     * The priority that this node reports to its leader. A node that may lead makes no claim while
+     * its state machine lags, since its clients would have to wait for that.
+     */
+    int claim() {
+        int priority = node.config().elections().priority();
+        boolean isReady =
+                node.takeoverPause().mayClaim(node.now())
+                        && node.commitIndex() - node.decisions().applied()
+                                <= PriorityTakeover.LAG_ENTRIES_MAX;
+        return isReady || !Priority.mayLead(priority)
+                ? priority
+                : RaftMessage.AppendEntriesReply.NO_CLAIM;
     }
 }

@@ -29,6 +29,10 @@ final class Follower implements Role {
     private Optional<NodeId> leader;
     private long silentTicks;
     private long timeoutTicks;
+    private boolean hasVoted;
+
+    /** The ticks that were added to the timeout for a pre-candidate. */
+    private long grantedTicks;
 
     Follower(RaftNode node, Optional<NodeId> leader) {
         this.node = node;
@@ -59,8 +63,12 @@ final class Follower implements Role {
 
     @Override
     public void onTick(Effects<RaftMessage> effects) {
-        silentTicks++;
         expireReads(effects);
+        if (hasVoted && leader.isEmpty() && !node.terms().isDurable()) {
+            // The candidate still waits for this vote; a new term would wait for the same disk.
+            return;
+        }
+        silentTicks++;
         if (silentTicks < timeoutTicks) {
             return;
         }
@@ -86,6 +94,7 @@ final class Follower implements Role {
         silentTicks = 0;
         if (leader.isEmpty()) {
             leader = Optional.of(from);
+            node.onLeaderKnown(from, effects);
             timeoutTicks = node.drawElectionTimeout();
             node.reportLeader("follows node " + from, effects);
         }
@@ -93,8 +102,21 @@ final class Follower implements Role {
 
     /** Resets the election timer, since this node has granted its vote (§5.2). */
     void voted() {
+        hasVoted = true;
         silentTicks = 0;
         timeoutTicks = node.drawElectionTimeout();
+    }
+
+    /**
+     * Leaves a pre-candidate the time to sync its vote, judging by this node's own disk. Otherwise
+     * all nodes with slow disks would become candidates of the same term. Only the first one gets
+     * it, so a pre-candidate that never hears the reply cannot hold this node back.
+     */
+    void preVoted() {
+        if (grantedTicks == 0) {
+            grantedTicks = node.syncTicks();
+            timeoutTicks += grantedTicks;
+        }
     }
 
     /** AppendEntries, receiver implementation 2 to 5 (figure 2). */
@@ -145,7 +167,8 @@ final class Follower implements Role {
                 0,
                 append.session(),
                 append.sequence(),
-                node.leasePromise().millis());
+                node.leasePromise().millis(),
+                node.eligibility().claim());
     }
 
     /** A committed entry is the same on every node, so the leader must have it too. */
@@ -198,7 +221,8 @@ final class Follower implements Role {
                         log.term(index),
                         append.session(),
                         append.sequence(),
-                        node.leasePromise().millis())
+                        node.leasePromise().millis(),
+                        node.eligibility().claim())
                 .sendTo(from, effects);
     }
 

@@ -16,6 +16,7 @@ final class Journal {
     private long newestLsn;
     private long durableLsn;
     private int stalledTicks;
+    private int syncTicks;
 
     /** Writes a record, and returns its LSN. */
     long write(Bytes record, Effects<?> effects) {
@@ -29,6 +30,7 @@ final class Journal {
         check(lsn <= newestLsn, "record %d is durable, and %d is the newest", lsn, newestLsn);
         if (lsn > durableLsn) {
             durableLsn = lsn;
+            syncTicks = stalledTicks;
             stalledTicks = 0;
         }
     }
@@ -48,5 +50,10 @@ final class Journal {
     /** For how many ticks records have waited without any becoming durable. */
     int stalledTicks() {
         return stalledTicks;
+    }
+
+    /** How many ticks the last sync took. */
+    int syncTicks() {
+        return syncTicks;
     }
 }

@@ -32,6 +32,7 @@ final class Leader implements Role {
     private final LeasedReads leasedReads;
     private final MembershipChanger membership;
     private final LeadershipTransfer transfer;
+    private final PriorityTakeover takeover;
     private final HeartbeatPace pace;
     private final long ownTerm;
     private final long firstIndexOfTerm;
@@ -45,7 +46,8 @@ final class Leader implements Role {
         this.reads = new ReadQueue(node);
         this.membership = new MembershipChanger(node, this);
         this.leasedReads = new LeasedReads(node, replication);
-        this.transfer = new LeadershipTransfer(node, leasedReads);
+        this.transfer = new LeadershipTransfer(node, replication, leasedReads);
+        this.takeover = new PriorityTakeover(node, replication);
         RaftConfig.Timing timing = node.config().timing();
         this.pace =
                 new HeartbeatPace(
@@ -121,6 +123,9 @@ final class Leader implements Role {
         if (node.journal().stalledTicks() > node.config().timing().stallTicks()) {
             node.stepDown("its disk makes no progress", effects);
             return;
+        }
+        if (hasCommittedInTerm() && !membership.isInProgress() && !transfer.isInProgress()) {
+            takeover.takeSuccessor().ifPresent(transfer::beginTakeover);
         }
         sinceHeartbeatTicks++;
         if (sinceHeartbeatTicks >= pace.intervalTicks(node.now())) {
@@ -252,7 +257,7 @@ final class Leader implements Role {
             replication.heartbeat(effects);
         }
         replication.sendNew(effects);
-        transfer.proceed(replication, effects);
+        transfer.proceed(effects);
     }
 
     // ---- reads ----
@@ -326,7 +331,8 @@ final class Leader implements Role {
                 .mostUpToDate()
                 .ifPresent(
                         successor ->
-                                new RaftMessage.TimeoutNow(node.term()).sendTo(successor, effects));
+                                new RaftMessage.TimeoutNow(node.term(), false)
+                                        .sendTo(successor, effects));
         node.stepDown("is no longer a member", effects);
     }
 

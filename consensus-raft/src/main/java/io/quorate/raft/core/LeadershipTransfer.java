@@ -3,6 +3,7 @@ package io.quorate.raft.core;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.NodeId;
 import io.quorate.runtime.Effects;
+import io.quorate.runtime.core.Priority;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -13,50 +14,69 @@ import org.jspecify.annotations.Nullable;
  */
 final class LeadershipTransfer {
 
-    /** A transfer request that is in progress. */
+    /** A requested transfer that is in progress. */
     record Request(long id, NodeId target, long deadlineTick) {}
 
+    /**
+     * @param id the ID of the request; null for a takeover by priority
+     */
+    private record Running(@Nullable Long id, NodeId target, long deadlineTick) {}
+
     private final RaftNode node;
+    private final Replication replication;
     private final LeasedReads leasedReads;
-    private @Nullable Request request;
+    private @Nullable Running running;
     private boolean sentTimeoutNow;
 
-    LeadershipTransfer(RaftNode node, LeasedReads leasedReads) {
+    LeadershipTransfer(RaftNode node, Replication replication, LeasedReads leasedReads) {
         this.node = node;
+        this.replication = replication;
         this.leasedReads = leasedReads;
     }
 
     boolean isInProgress() {
-        return request != null;
+        return running != null;
     }
 
     Optional<NodeId> target() {
-        return Optional.ofNullable(request).map(Request::target);
+        return Optional.ofNullable(running).map(Running::target);
     }
 
+    /** Starts a requested transfer, which replaces a takeover, or refuses the request. */
     void onRequested(long id, NodeId target, Effects<RaftMessage> effects) {
         if (!node.configuration().isVoter(target)) {
             effects.refuse(
                     id, new ConsensusError.Invalid("node " + target + " does not vote here"));
         } else if (target.equals(node.self())) {
             effects.complete(id);
-        } else if (request != null) {
+        } else if (replication.isUnfitToLead(target)) {
+            effects.refuse(id, Priority.neverLeads(target));
+        } else if (running != null && running.id() != null) {
             effects.refuse(id, new ConsensusError.Overloaded("leadership transfers", 1));
         } else {
-            long timeoutTicks = node.config().timing().electionTicksMax();
-            request = new Request(id, target, node.now() + timeoutTicks);
-            sentTimeoutNow = false;
+            begin(id, target);
         }
     }
 
+    void beginTakeover(NodeId target) {
+        begin(null, target);
+    }
+
+    private void begin(@Nullable Long id, NodeId target) {
+        running = new Running(id, target, node.now() + node.config().timing().electionTicksMax());
+        sentTimeoutNow = false;
+    }
+
     void onTick(Effects<RaftMessage> effects) {
-        Request late = request;
+        Running late = running;
         if (late != null && late.deadlineTick() <= node.now()) {
-            request = null;
-            effects.giveUp(
-                    late.id(),
-                    new ConsensusError.Timeout(
-                            node.duration(node.config().timing().electionTicksMax())));
+            running = null;
+            if (late.id() != null) {
+                effects.giveUp(
+                        late.id(),
+                        new ConsensusError.Timeout(
+                                node.duration(node.config().timing().electionTicksMax())));
+            }
         }
     }
 
@@ -68,9 +88,15 @@ final class LeadershipTransfer {
     }
 
     /** Sends {@code TimeoutNow} to the target, if its log is complete. */
-    void proceed(Replication replication, Effects<RaftMessage> effects) {
-        Request open = request;
+    void proceed(Effects<RaftMessage> effects) {
+        Running open = running;
         if (open == null || sentTimeoutNow) {
+            return;
+        }
+        if (open.id() != null && replication.isUnfitToLead(open.target())) {
+            // The target had not reported its priority when the transfer was requested.
+            running = null;
+            effects.giveUp(open.id(), Priority.neverLeads(open.target()));
             return;
         }
         long last = node.log().lastIndex();
@@ -78,7 +104,8 @@ final class LeadershipTransfer {
         if (replication.matchIndex(open.target()) == last && node.commitIndex() == last) {
             sentTimeoutNow = true;
             leasedReads.end(effects);
-            new RaftMessage.TimeoutNow(node.term()).sendTo(open.target(), effects);
+            new RaftMessage.TimeoutNow(node.term(), open.id() != null)
+                    .sendTo(open.target(), effects);
         }
     }
 
@@ -87,8 +114,11 @@ final class LeadershipTransfer {
      * TransferOutcome} completes the request.
      */
     void end() {
-        if (request != null) {
-            node.transferOutcome().await(request);
+        if (running != null && running.id() != null) {
+            // The election has begun, which is progress. It needs this node's vote to be synced.
+            long deadlineTick =
+                    node.now() + node.config().timing().electionTicksMax() + node.syncTicks();
+            node.transferOutcome().await(new Request(running.id(), running.target(), deadlineTick));
         }
     }
 }

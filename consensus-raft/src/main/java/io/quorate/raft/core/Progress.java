@@ -39,6 +39,7 @@ final class Progress {
     private long unconfirmedSinceTick;
     private boolean hasReplied;
     private boolean isProbePending;
+    private int priority = RaftMessage.AppendEntriesReply.NO_CLAIM;
 
     /**
      * @param session identifies this instance in messages, so that replies to an earlier
@@ -91,7 +92,13 @@ final class Progress {
         return hasReplied;
     }
 
-    void onReply(long sequence, long nowTick) {
+    /** The priority in the peer's newest reply. */
+    int priority() {
+        return priority;
+    }
+
+    void onReply(long sequence, int claim, long nowTick) {
+        priority = sequence >= ackedSequence ? claim : priority;
         hasReplied = true;
         contactTick = nowTick;
         ackedSequence = Math.max(ackedSequence, sequence);

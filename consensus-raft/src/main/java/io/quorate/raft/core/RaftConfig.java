@@ -1,5 +1,6 @@
 package io.quorate.raft.core;
 
+import io.quorate.runtime.core.CatchUpLog;
 import io.quorate.runtime.core.Priority;
 
 /**
@@ -38,8 +39,7 @@ public record RaftConfig(Timing timing, Elections elections, Flow flow, Retentio
      *     election
      * @param checkQuorum whether a leader steps down when it loses contact with a majority, and
      *     followers in contact with a leader ignore candidates
-     * @param priority 0 never starts an election, 100 has the normal election timeout, and values
-     *     in between lengthen it
+     * @param priority see {@link Priority}
      * @param leasePercent the percentage of its voters' lease promise that a leader relies on; 0
      *     disables leases
      */
@@ -82,12 +82,21 @@ public record RaftConfig(Timing timing, Elections elections, Flow flow, Retentio
      * @param snapshotEntries how many entries are applied between two snapshots of a small state
      * @param keptEntries how many entries that a snapshot contains stay in the log, for peers that
      *     lag slightly
+     * @param catchUpBytesMax how many more bytes of entries stay for a peer that was sent a
+     *     snapshot
      */
-    public record Retention(long cachedBytesMax, int snapshotEntries, int keptEntries) {
+    public record Retention(
+            long cachedBytesMax, int snapshotEntries, int keptEntries, long catchUpBytesMax) {
         public Retention {
             require(cachedBytesMax >= 0, "cachedBytesMax", cachedBytesMax);
             require(snapshotEntries >= 1, "snapshotEntries", snapshotEntries);
             require(keptEntries >= 0, "keptEntries", keptEntries);
+            require(catchUpBytesMax >= 0, "catchUpBytesMax", catchUpBytesMax);
+        }
+
+        /** With the default limit for peers that catch up. */
+        public Retention(long cachedBytesMax, int snapshotEntries, int keptEntries) {
+            this(cachedBytesMax, snapshotEntries, keptEntries, CatchUpLog.BYTES_MAX);
         }
     }
 
@@ -100,6 +109,17 @@ public record RaftConfig(Timing timing, Elections elections, Flow flow, Retentio
                         elections.priority(),
                         percent);
         return new RaftConfig(timing, leased, flow, retention);
+    }
+
+    /** A copy with another priority. */
+    public RaftConfig withPriority(int priority) {
+        Elections other =
+                new Elections(
+                        elections.preVote(),
+                        elections.checkQuorum(),
+                        priority,
+                        elections.leasePercent());
+        return new RaftConfig(timing, other, flow, retention);
     }
 
     private static void require(boolean holds, String what, long value) {

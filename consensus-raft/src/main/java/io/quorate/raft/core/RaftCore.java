@@ -182,8 +182,7 @@ public final class RaftCore implements ProtocolCore<RaftMessage> {
 
     @Override
     public void onSnapshotTaken(SnapshotInfo snapshot, Effects<RaftMessage> effects) {
-        snapshots.track(snapshot);
-        snapshots.compact(effects);
+        snapshots.onNewSnapshot(snapshot, effects);
     }
 
     @Override
@@ -203,12 +202,13 @@ public final class RaftCore implements ProtocolCore<RaftMessage> {
             NodeId from, SnapshotInfo snapshot, Effects<RaftMessage> effects) {
         snapshots.track(snapshot);
         node.installed(snapshot.position(), SnapshotHeader.decode(snapshot.header()), effects);
-        snapshots.compact(effects);
+        snapshots.onNewSnapshot(snapshot, effects);
     }
 
     @Override
     public void onSnapshotSent(
             NodeId to, SnapshotInfo snapshot, boolean complete, Effects<RaftMessage> effects) {
+        snapshots.onSent(to, node.now());
         node.role().onSnapshotSent(to, snapshot, complete, effects);
     }
 

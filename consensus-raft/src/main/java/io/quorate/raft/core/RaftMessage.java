@@ -175,6 +175,7 @@ public sealed interface RaftMessage {
      * @param sequence copied from the request; 0 if the request was of an older term
      * @param promiseMillis how long after the request the sender will not vote for another
      *     candidate; see {@link io.quorate.runtime.core.LeasePromise}
+     * @param priority the priority with which the sender claims leadership, or {@link #NO_CLAIM}
      */
     record AppendEntriesReply(
             long term,
@@ -185,8 +186,37 @@ public sealed interface RaftMessage {
             long conflictTerm,
             long session,
             long sequence,
-            long promiseMillis)
+            long promiseMillis,
+            int priority)
             implements SentWhenDurable {
+
+        /** The {@code priority} of a sender that is not ready to lead, or runs an older release. */
+        public static final int NO_CLAIM = -1;
+
+        /** A reply without a claim. */
+        public AppendEntriesReply(
+                long term,
+                boolean success,
+                long prevLogIndex,
+                long matchIndex,
+                long conflictIndex,
+                long conflictTerm,
+                long session,
+                long sequence,
+                long promiseMillis) {
+            this(
+                    term,
+                    success,
+                    prevLogIndex,
+                    matchIndex,
+                    conflictIndex,
+                    conflictTerm,
+                    session,
+                    sequence,
+                    promiseMillis,
+                    NO_CLAIM);
+        }
+
         @Override
         public Bytes encode(Encoder encoder) {
             return encoder.encode(this);
@@ -218,8 +248,19 @@ public sealed interface RaftMessage {
         }
     }
 
-    /** Makes the receiver start an election at once, for a leadership transfer. */
-    record TimeoutNow(long term) implements SentAtOnce {
+    /**
+     * Makes the receiver start an election at once, for a leadership transfer.
+     *
+     * @param requested whether the transfer was requested, by an operator or because of a full
+     *     disk; false if the protocol itself started it
+     */
+    record TimeoutNow(long term, boolean requested) implements SentAtOnce {
+
+        /** The message of a requested transfer. */
+        public TimeoutNow(long term) {
+            this(term, true);
+        }
+
         @Override
         public Bytes encode(Encoder encoder) {
             return encoder.encode(this);

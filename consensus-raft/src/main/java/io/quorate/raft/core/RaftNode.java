@@ -9,6 +9,7 @@ import io.quorate.api.NodeId;
 import io.quorate.runtime.CoreFactory.CoreContext;
 import io.quorate.runtime.Effects;
 import io.quorate.runtime.core.LeasePromise;
+import io.quorate.runtime.core.TakeoverPause;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +39,8 @@ final class RaftNode {
     private final Journal journal = new Journal();
     private final Terms terms = new Terms(journal);
     private final Loads loads = new Loads();
-    private final TransferOutcome transferOutcome = new TransferOutcome();
+    private final TakeoverPause takeoverPause;
+    private final TransferOutcome transferOutcome;
     private final RaftLog log;
     private final Decisions decisions;
     private final Configurations configurations;
@@ -56,6 +58,8 @@ final class RaftNode {
         this.config = config;
         this.tick = context.tick();
         this.initialMembers = initial.members();
+        this.takeoverPause = new TakeoverPause(config.timing().electionTicksMin());
+        this.transferOutcome = new TransferOutcome(takeoverPause);
         this.log = new RaftLog(journal, config.retention().cachedBytesMax());
         this.decisions = new Decisions(log, loads, config.flow().applyAheadBytesMax());
         this.configurations = new Configurations(initial);
@@ -120,6 +124,10 @@ final class RaftNode {
         return transferOutcome;
     }
 
+    TakeoverPause takeoverPause() {
+        return takeoverPause;
+    }
+
     Role role() {
         return role;
     }
@@ -161,12 +169,21 @@ final class RaftNode {
         return eligibility.isAlone() ? 1 : electionTimeout.draw();
     }
 
+    /**
+     * How many ticks a peer's sync is expected to take, judging by this node's last one. A stall
+     * counts only up to its timeout.
+     */
+    int syncTicks() {
+        return Math.min(journal.syncTicks(), config.timing().stallTicks());
+    }
+
     void onTick(Effects<RaftMessage> effects) {
         now++;
         journal.onTick();
         transferOutcome.onTick(now, effects);
         role.onTick(effects);
         snapshots.takeIfDue(decisions.applied(), now, effects);
+        snapshots.onTick(now, effects);
     }
 
     // ---- terms and roles ----
@@ -189,6 +206,7 @@ final class RaftNode {
     /** Becomes a follower in a newer term that a message has revealed. */
     void enterTerm(long term, Effects<RaftMessage> effects) {
         terms.enter(term, effects);
+        electionTimeout.onNewTerm();
         effects.event(EngineEvent.Kind.EPOCH_CHANGED, commitIndex, "enters term " + term);
         boolean led = role.leader().isPresent();
         become(new Follower(this, Optional.empty()), effects);
@@ -199,11 +217,16 @@ final class RaftNode {
 
     /** Becomes a follower in the same term. The vote does not change. */
     void follow(Optional<NodeId> leader, Effects<RaftMessage> effects) {
+        leader.ifPresent(id -> onLeaderKnown(id, effects));
         become(new Follower(this, leader), effects);
-        if (leader.isPresent()) {
-            reportLeader("follows node " + leader.get(), effects);
-            transferOutcome.onLeader(leader.get(), effects);
-        }
+        leader.ifPresent(id -> reportLeader("follows node " + id, effects));
+    }
+
+    /** Called when this term's leader becomes known, before the next election timeout is drawn. */
+    void onLeaderKnown(NodeId leader, Effects<RaftMessage> effects) {
+        electionTimeout.onLeader();
+        takeoverPause.onLeader(leader.equals(self));
+        transferOutcome.onLeader(leader, now, effects);
     }
 
     void stepDown(String why, Effects<RaftMessage> effects) {
@@ -233,6 +256,7 @@ final class RaftNode {
      */
     void elect(boolean transfer, Effects<RaftMessage> effects) {
         terms.enterNext(self, effects);
+        electionTimeout.onNewTerm();
         Candidate candidate = Candidate.forElection(this, journal.newestLsn());
         effects.event(EngineEvent.Kind.EPOCH_CHANGED, commitIndex, "begins term " + term());
         become(candidate, effects);
@@ -244,7 +268,7 @@ final class RaftNode {
         Leader leader = new Leader(this);
         become(leader, effects);
         reportLeader("leads", effects);
-        transferOutcome.onLeader(self, effects);
+        onLeaderKnown(self, effects);
         leader.begin(effects);
     }
 

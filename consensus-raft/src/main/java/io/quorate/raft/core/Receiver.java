@@ -71,12 +71,10 @@ final class Receiver implements RaftMessage.Handler {
     private Follower following(NodeId leader, Effects<RaftMessage> effects) {
         check(!(node.role() instanceof Leader), "two leaders in one term");
         if (node.role() instanceof Follower follower) {
-            boolean isNew = follower.leader().isEmpty();
+
             follower.onLeaderContact(leader, effects);
             check(follower.leader().equals(Optional.of(leader)), "two leaders in one term");
-            if (isNew) {
-                node.transferOutcome().onLeader(leader, effects);
-            }
+
             return follower;
         }
         node.follow(Optional.of(leader), effects);
@@ -105,6 +103,7 @@ final class Receiver implements RaftMessage.Handler {
         if (message.term() == node.term()
                 && node.role() instanceof Follower
                 && node.eligibility().isElectable()) {
+            node.takeoverPause().onReceived(from, message.requested(), node.now());
             node.elect(true, effects);
         }
     }

@@ -75,6 +75,23 @@ final class Replication {
         return progress == null ? 0 : progress.promisedSequence();
     }
 
+    /** The priority with which a peer claims leadership, or {@link AppendEntriesReply#NO_CLAIM}. */
+    int priority(NodeId peer) {
+        Progress progress = peers.get(peer);
+        return progress == null ? AppendEntriesReply.NO_CLAIM : progress.priority();
+    }
+
+    /** Whether a peer has priority 0, and another voter in contact could lead instead. */
+    boolean isUnfitToLead(NodeId peer) {
+        return priority(peer) == 0
+                && peers.keySet().stream()
+                        .anyMatch(
+                                other ->
+                                        node.configuration().isVoter(other)
+                                                && priority(other) != 0
+                                                && isInContact(other));
+    }
+
     /** The sequence number of the next message. */
     long nextSequence() {
         return sequence + 1;
@@ -122,7 +139,9 @@ final class Replication {
         long bestMatch = 0;
         for (Map.Entry<NodeId, Progress> peer : peers.entrySet()) {
             long match = peer.getValue().matchIndex();
-            if (node.configuration().isVoter(peer.getKey()) && match > bestMatch) {
+            if (node.configuration().isVoter(peer.getKey())
+                    && !isUnfitToLead(peer.getKey())
+                    && match > bestMatch) {
                 best = peer.getKey();
                 bestMatch = match;
             }
@@ -273,7 +292,7 @@ final class Replication {
         if (progress == null || progress.session() != reply.session()) {
             return false;
         }
-        progress.onReply(reply.sequence(), node.now());
+        progress.onReply(reply.sequence(), reply.priority(), node.now());
         if (node.leasePromise().isMetBy(reply.promiseMillis())) {
             progress.promised(reply.sequence());
         }
@@ -287,13 +306,14 @@ final class Replication {
             if (progress.state() == State.SNAPSHOT && reply.matchIndex() >= log.baseIndex()) {
                 progress.probe(progress.matchIndex() + 1);
             }
+            node.snapshots().onMatched(from, progress.matchIndex(), node.now());
         } else if (progress.hasLost(reply.prevLogIndex(), reply.sequence())) {
             effects.event(
                     EngineEvent.Kind.PROTOCOL,
                     node.commitIndex(),
                     "node " + from + " has lost entries it had; it starts from the beginning");
             Progress restarted = newSession(Math.min(reply.conflictIndex(), log.lastIndex()) + 1);
-            restarted.onReply(reply.sequence(), node.now());
+            restarted.onReply(reply.sequence(), reply.priority(), node.now());
             peers.put(from, restarted);
         } else if (progress.state() != State.SNAPSHOT
                 && progress.isCurrentRejection(reply.prevLogIndex())) {
@@ -312,6 +332,7 @@ final class Replication {
         Snapshots snapshots = node.snapshots();
         check(snapshots.index() >= log.baseIndex(), "no snapshot for entries that were compacted");
         progress.sendingSnapshot();
+        snapshots.onOffered(to);
         new RaftMessage.InstallSnapshot(node.term(), snapshots.index(), snapshots.term())
                 .sendTo(to, effects);
     }

@@ -3,8 +3,10 @@ package io.quorate.raft.core;
 import static io.quorate.runtime.Invariant.check;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.NodeId;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.runtime.Effects;
+import io.quorate.runtime.core.CatchUpLog;
 import io.quorate.runtime.core.LogTail;
 import io.quorate.runtime.core.SnapshotInterval;
 
@@ -17,6 +19,7 @@ final class Snapshots {
     private final Configurations configurations;
     private final Terms terms;
     private final SnapshotInterval interval;
+    private final CatchUpLog keptLog;
     private long index;
     private long term;
     private long nextTick;
@@ -34,6 +37,9 @@ final class Snapshots {
         this.configurations = configurations;
         this.terms = terms;
         this.interval = new SnapshotInterval(config.retention().snapshotEntries());
+        this.keptLog =
+                new CatchUpLog(
+                        config.retention().catchUpBytesMax(), config.timing().electionTicksMin());
     }
 
     /** The last entry in the newest snapshot; 0 if there is none. */
@@ -64,10 +70,47 @@ final class Snapshots {
         }
     }
 
-    /** Drops the entries that the snapshot contains, except for the newest of them (§7). */
-    void compact(Effects<RaftMessage> effects) {
+    /** Compacts the log after a snapshot was taken or installed. */
+    void onNewSnapshot(SnapshotInfo snapshot, Effects<RaftMessage> effects) {
+        track(snapshot);
+        keptLog.enforceLimit(log.baseIndex(), lastUsuallyDropped(), log::size, effects);
+        compact(effects);
+    }
+
+    void onOffered(NodeId to) {
+        keptLog.onOffered(to, index);
+    }
+
+    void onSent(NodeId to, long now) {
+        keptLog.onSent(to, now);
+    }
+
+    /** Records that a peer has the entries up to {@code match}. */
+    void onMatched(NodeId peer, long match, long now) {
+        if (match >= index && log.lastIndex() - match <= config.retention().keptEntries()) {
+            keptLog.onCaughtUp(peer);
+        } else {
+            keptLog.onContact(peer, match, now);
+        }
+    }
+
+    void onTick(long now, Effects<RaftMessage> effects) {
+        if (keptLog.onTick(now)) {
+            compact(effects);
+        }
+    }
+
+    private long lastUsuallyDropped() {
         long least = Math.max(log.baseIndex(), index - config.retention().keptEntries());
-        long target = LogTail.lastDropped(index, least, log::size);
+        return LogTail.lastDropped(index, least, log::size);
+    }
+
+    /**
+     * Drops the entries that the snapshot contains (§7), except for the newest of them, and for
+     * those that a peer needs after its own snapshot.
+     */
+    private void compact(Effects<RaftMessage> effects) {
+        long target = keptLog.lastDropped(lastUsuallyDropped());
         if (target > log.baseIndex() && loads.isIdle()) {
             log.compactTo(target);
             configurations.forgetBefore(target);

@@ -3,6 +3,7 @@ package io.quorate.raft.core;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.NodeId;
 import io.quorate.runtime.Effects;
+import io.quorate.runtime.core.TakeoverPause;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,7 +12,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class TransferOutcome {
 
+    private final TakeoverPause pause;
     private LeadershipTransfer.@Nullable Request awaited;
+
+    TransferOutcome(TakeoverPause pause) {
+        this.pause = pause;
+    }
 
     /** Takes over a request, because this node has stopped leading during the transfer. */
     void await(LeadershipTransfer.Request request) {
@@ -33,13 +39,14 @@ final class TransferOutcome {
     }
 
     /** Completes the request, now that the new leader is known. */
-    void onLeader(NodeId leader, Effects<RaftMessage> effects) {
+    void onLeader(NodeId leader, long now, Effects<RaftMessage> effects) {
         LeadershipTransfer.Request open = awaited;
         if (open == null) {
             return;
         }
         awaited = null;
         if (open.target().equals(leader)) {
+            pause.onGivenAway(now);
             effects.complete(open.id());
         } else {
             effects.giveUp(

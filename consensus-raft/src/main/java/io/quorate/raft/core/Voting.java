@@ -53,6 +53,9 @@ final class Voting {
                         && !node.role().hasLiveLeader()
                         && !hasLeasePromise()
                         && node.log().isUpToDate(request.lastLogTerm(), request.lastLogIndex());
+        if (granted && node.role() instanceof Follower follower) {
+            follower.preVoted();
+        }
         long term = granted ? request.term() : terms.current();
         new RaftMessage.PreVoteReply(term, granted).sendTo(from, effects);
     }

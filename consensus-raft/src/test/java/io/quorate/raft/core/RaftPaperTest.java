@@ -125,7 +125,7 @@ class RaftPaperTest {
         @Test
         void aVoteOfAnOlderTermDoesNotCount() {
             TestNode node = TestNode.of(3).tick(TestNode.ELECTION_MAX).durable();
-            node.tick(TestNode.ELECTION_MAX).durable();
+            node.tick(TestNode.ELECTION_MAX + node.raft.syncTicks()).durable();
             assertThat(node.raft.term()).isGreaterThan(1);
             node.receive(2, new RequestVoteReply(1, true));
             assertThat(node.role()).isEqualTo("candidate");
@@ -166,7 +166,7 @@ class RaftPaperTest {
         @Test
         void aCandidateIgnoresALeaderOfAnOlderTerm() {
             TestNode node = TestNode.of(3).tick(TestNode.ELECTION_MAX).durable();
-            node.tick(TestNode.ELECTION_MAX).receive(2, append(1, 0, 0, 0));
+            node.tick(TestNode.ELECTION_MAX + node.raft.syncTicks()).receive(2, append(1, 0, 0, 0));
             assertThat(node.role()).isEqualTo("candidate");
         }
 
@@ -176,7 +176,9 @@ class RaftPaperTest {
             long term = node.raft.term();
             node.tick(2 * TestNode.ELECTION_MAX);
             assertThat(node.raft.term()).as("while its own vote is not durable").isEqualTo(term);
-            node.durable().tick(TestNode.ELECTION_MAX);
+            node.durable().tick(node.raft.syncTicks());
+            assertThat(node.raft.term()).as("while the voters sync as long").isEqualTo(term);
+            node.tick(TestNode.ELECTION_MAX);
             assertThat(node.raft.term()).isGreaterThan(term);
         }
 

@@ -7,6 +7,7 @@ import io.quorate.raft.core.RaftMessage.RequestVoteReply;
 import io.quorate.runtime.Input;
 import io.quorate.runtime.MessageCodec;
 import io.quorate.runtime.ProtocolCore;
+import io.quorate.runtime.core.ElectionBackoff;
 import io.quorate.testkit.search.Facts;
 import io.quorate.testkit.search.RuleBroken;
 import io.quorate.testkit.search.SearchedNode;
@@ -156,7 +157,7 @@ public final class SearchedRaft implements SearchedProtocol<RaftMessage, RaftVie
 
     @Override
     public void timeOut(SearchedNode<RaftMessage> node) {
-        int ticksMax = 2 * CONFIG.timing().electionTicksMax();
+        int ticksMax = 2 * ElectionBackoff.FACTOR_MAX * CONFIG.timing().electionTicksMax();
         for (int i = 0; i < ticksMax; i++) {
             if (!node.take(new Input.Tick<>()).isEmpty()) {
                 return;
@@ -167,7 +168,10 @@ public final class SearchedRaft implements SearchedProtocol<RaftMessage, RaftVie
     /** Ignores the fields that count time, which are recognized by their names. */
     @Override
     public boolean isIgnored(String fieldName) {
-        return fieldName.equals("now") || fieldName.endsWith("Tick") || fieldName.endsWith("Ticks");
+        return fieldName.equals("now")
+                || fieldName.equals("backoff")
+                || fieldName.endsWith("Tick")
+                || fieldName.endsWith("Ticks");
     }
 
     @Override

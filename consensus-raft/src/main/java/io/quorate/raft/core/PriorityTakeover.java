@@ -1,0 +1,57 @@
+package io.quorate.raft.core;
+
+import io.quorate.api.NodeId;
+import io.quorate.runtime.core.Priority;
+import java.util.Optional;
+
+/**
+ * Chooses the voter to which a leader hands over because of its {@link Priority}. Followers report
+ * theirs with every reply.
+ */
+final class PriorityTakeover {
+
+    /**
+     * A node counts as caught up if its log and its state each lag by at most this many entries.
+     */
+    static final long LAG_ENTRIES_MAX = 4_096;
+
+    private final RaftNode node;
+    private final Replication replication;
+    private long nextTick;
+
+    PriorityTakeover(RaftNode node, Replication replication) {
+        this.node = node;
+        this.replication = replication;
+        // All voters get the time to reply, so that the first to do so is not taken for the best.
+        this.nextTick = node.now() + node.config().timing().electionTicksMin();
+    }
+
+    /** The caught-up voter with the highest priority above this node's, if a takeover is due. */
+    Optional<NodeId> takeSuccessor() {
+        int toBeat = node.config().elections().priority();
+        if (toBeat == Priority.MAX || node.now() < nextTick) {
+            return Optional.empty();
+        }
+        NodeId best = null;
+        for (NodeId voter : node.configuration().membership().voters()) {
+            if (replication.priority(voter) > toBeat && isReady(voter)) {
+                best = voter;
+                toBeat = replication.priority(voter);
+            }
+        }
+        if (best != null) {
+            nextTick =
+                    node.now()
+                            + (long) Priority.RETRY_TIMEOUTS
+                                    * node.config().timing().electionTicksMin();
+        }
+        return Optional.ofNullable(best);
+    }
+
+    private boolean isReady(NodeId voter) {
+        return replication.isCloseBehind(voter, LAG_ENTRIES_MAX)
+                && replication.matchIndex(voter) >= node.log().baseIndex()
+                && !replication.isStalled(voter)
+                && node.takeoverPause().mayYieldTo(voter, node.now());
+    }
+}
