@@ -10,7 +10,7 @@ import java.util.Set;
 public final class RepairWorlds {
 
     private static final Set<Fault> FAULTS =
-            EnumSet.of(Fault.BIT_ROT, Fault.CRASH, Fault.POWER_LOSS, Fault.PARTITION);
+            EnumSet.of(Fault.BIT_ROT, Fault.CRASH, Fault.POWER_LOSS, Fault.PARTITION, Fault.REPLAY);
     private static final SimRequest REQUEST = new SimRequest(3, "majority", null);
 
     private RepairWorlds() {}

@@ -259,6 +259,7 @@ final class DiskDamage implements RepairExtension {
             process.dieAtEffect(1 + random.below(48), true);
         }
         repairOf(process.id()).begin(damage);
+        cluster.network().replayRepairMessages(process.node().index());
     }
 
     @Override

@@ -142,7 +142,10 @@ final class SimCluster {
         return world.swarm.has(Fault.DISK_ERROR);
     }
 
-    SimReport run() {
+    /**
+     * @param rules the rules of liveness to check at the end
+     */
+    SimReport run(List<RecoveryRule> rules) {
         Stopwatch watch = new Stopwatch();
         begin();
         runUntil(options.turmoil().toNanos());
@@ -158,6 +161,11 @@ final class SimCluster {
             workload.closeAgain();
             operator.close();
             converge("the disks of all nodes were damaged");
+        }
+        for (RecoveryRule rule : rules) {
+            if (!world.isBroken()) {
+                new RecoveryCheck(this).check(rule);
+            }
         }
         stopAll();
         checkHistory();
@@ -217,7 +225,7 @@ final class SimCluster {
         engines.start();
     }
 
-    private void runUntil(long time) {
+    void runUntil(long time) {
         while (world.timeline.nextTime() <= time && !world.isBroken()) {
             world.stats.count(Metric.EVENTS);
             world.timeline.runNext();
@@ -310,7 +318,7 @@ final class SimCluster {
         }
     }
 
-    private String describe() {
+    String describe() {
         StringBuilder text = new StringBuilder();
         for (SimNode node : nodes) {
             SimProcess process = node.process();

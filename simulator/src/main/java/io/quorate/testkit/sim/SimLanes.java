@@ -45,7 +45,8 @@ final class SimLanes implements Lanes {
 
     @Override
     public void apply(Runnable task) {
-        apply.submit(task);
+        // The only task that the background lane gives the state machine is an install.
+        apply.submit(task, background.running ? process.node().installNanos() : 0);
     }
 
     @Override
@@ -60,7 +61,7 @@ final class SimLanes implements Lanes {
 
     /** The lane on which the write-ahead log writes and syncs. */
     void disk(Runnable task) {
-        disk.submit(task);
+        disk.submit(task, process.node().syncDelayNanos());
     }
 
     @Override
@@ -73,23 +74,30 @@ final class SimLanes implements Lanes {
         closed = true;
     }
 
+    private record Task(Runnable action, long extraNanos) {}
+
     /** A serial executor in which each task takes a random amount of virtual time. */
     private final class Lane {
 
         private final long taskNanos;
-        private final Deque<Runnable> waiting = new ArrayDeque<>();
+        private final Deque<Task> waiting = new ArrayDeque<>();
         private final Runnable next = this::runNext;
         private boolean busy;
+        private boolean running;
 
         Lane(long taskNanos) {
             this.taskNanos = taskNanos;
         }
 
         void submit(Runnable task) {
+            submit(task, 0);
+        }
+
+        void submit(Runnable task, long extraNanos) {
             if (closed || process.isDead()) {
                 return;
             }
-            waiting.addLast(task);
+            waiting.addLast(new Task(task, extraNanos));
             if (!busy) {
                 busy = true;
                 schedule();
@@ -106,7 +114,8 @@ final class SimLanes implements Lanes {
         }
 
         private void schedule() {
-            world.timeline.after(1 + random.exponential(taskNanos), next);
+            world.timeline.after(
+                    1 + random.exponential(taskNanos) + waiting.getFirst().extraNanos(), next);
         }
 
         private void runNext() {
@@ -118,8 +127,9 @@ final class SimLanes implements Lanes {
                 world.timeline.at(resumes, next);
                 return;
             }
-            Runnable task = waiting.removeFirst();
-            process.run(task);
+            running = true;
+            process.run(waiting.removeFirst().action());
+            running = false;
             busy = !waiting.isEmpty();
             if (busy) {
                 schedule();

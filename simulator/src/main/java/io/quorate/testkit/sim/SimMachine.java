@@ -61,7 +61,7 @@ final class SimMachine implements StateMachine {
         if (application != null) {
             state = state.with(application.apply(decisions));
         }
-        if (random.chance(flushShare)) {
+        if (random.chance(flushShare) && process.node().flushesState()) {
             process.makeDurable(state);
         }
         return results;

@@ -3,6 +3,7 @@ package io.quorate.testkit.sim;
 import io.quorate.api.Bytes;
 import io.quorate.api.Channel;
 import io.quorate.api.Envelope;
+import io.quorate.api.ReservedGroups;
 import io.quorate.testkit.sim.Trace.What;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -24,10 +25,12 @@ final class SimNetwork {
     private final boolean[] cut;
     private final long[] lastArrival;
     private final List<Packet> remembered = new ArrayList<>();
+    private final List<Packet> toRepairs = new ArrayList<>();
     private final Receiver[] receivers;
     private final boolean[] clogged;
     private final List<Packet> held = new ArrayList<>();
     private long packets;
+    private long latencyNanos;
     private boolean faultsStopped;
 
     /** A node, as the network sees it. */
@@ -108,6 +111,27 @@ final class SimNetwork {
         }
     }
 
+    /** Adds this much to the time that every message travels. */
+    void slowDown(long nanos) {
+        latencyNanos = nanos;
+    }
+
+    /**
+     * Sends a node the messages for its earlier repairs once more. They are too rare for the usual
+     * replays to hit a later repair.
+     */
+    void replayRepairMessages(int to) {
+        if (world.swarm.has(Fault.REPLAY) && !faultsStopped) {
+            for (Packet packet : toRepairs) {
+                if (packet.to() == to) {
+                    world.stats.count(Metric.MESSAGES_REPLAYED);
+                    world.timeline.after(
+                            random.exponential(world.swarm.delayNanos), () -> transmit(packet));
+                }
+            }
+        }
+    }
+
     /** Stops all faults of the network. */
     void stopFaults() {
         heal();
@@ -121,7 +145,7 @@ final class SimNetwork {
         if (faultsStopped) {
             delay = Math.min(delay, FAULTLESS_DELAY_NANOS_MAX);
         }
-        delay += packet.envelope.payload().size() * NANOS_PER_BYTE;
+        delay += latencyNanos + packet.envelope.payload().size() * NANOS_PER_BYTE;
         long slow = random.exponential(swarm.slowNanos);
         if (random.chance(swarm.slowShare) && !faultsStopped) {
             delay += slow;
@@ -177,6 +201,12 @@ final class SimNetwork {
      * Keeps a sample of messages to replay later: half of them recent, the other half of any age.
      */
     private void remember(Packet packet) {
+        if (packet.envelope.group() == ReservedGroups.REPAIR) {
+            toRepairs.add(packet);
+            if (toRepairs.size() > REMEMBERED) {
+                toRepairs.remove(0);
+            }
+        }
         packets++;
         double chance = random.nextDouble();
         int place = random.below(REMEMBERED / 2);

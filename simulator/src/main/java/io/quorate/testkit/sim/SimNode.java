@@ -25,6 +25,9 @@ final class SimNode implements SimNetwork.Receiver {
     private int boots;
     private boolean diskDamaged;
     private boolean lost;
+    private boolean flushesState = true;
+    private long syncDelayNanos;
+    private long installNanos;
     private @Nullable SimProcess process;
 
     SimNode(SimCluster cluster, World world, NodeId id) {
@@ -83,6 +86,33 @@ final class SimNode implements SimNetwork.Receiver {
         if (state.position() > durable.position()) {
             durable = state;
         }
+    }
+
+    /** From now on, only a snapshot makes the state durable. */
+    void stopFlushingState() {
+        flushesState = false;
+    }
+
+    boolean flushesState() {
+        return flushesState;
+    }
+
+    /** Adds this much to every sync of the log. */
+    void slowDownSyncs(long nanos) {
+        syncDelayNanos = nanos;
+    }
+
+    long syncDelayNanos() {
+        return syncDelayNanos;
+    }
+
+    /** Adds this much to every install of a peer's snapshot. */
+    void slowDownInstalls(long nanos) {
+        installNanos = nanos;
+    }
+
+    long installNanos() {
+        return installNanos;
     }
 
     long pausedUntil() {

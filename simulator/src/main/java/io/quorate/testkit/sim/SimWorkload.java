@@ -109,7 +109,7 @@ final class SimWorkload {
         return operation;
     }
 
-    private Bytes command(int operation, int bytes) {
+    Bytes command(int operation, int bytes) {
         ApplicationCheck application = world.application;
         return application == null
                 ? Oracle.command(operation, bytes)

@@ -35,6 +35,7 @@ public final class Simulation<M> {
     private final @Nullable EngineChanges changes;
     private final @Nullable Supplier<? extends SimApplication> applications;
     private final @Nullable LogFormat format;
+    private final List<RecoveryRule> rules;
 
     private Simulation(
             SimOptions options,
@@ -43,7 +44,8 @@ public final class Simulation<M> {
             Supplier<? extends ClusterInvariant<M>> invariants,
             @Nullable EngineChanges changes,
             @Nullable Supplier<? extends SimApplication> applications,
-            @Nullable LogFormat format) {
+            @Nullable LogFormat format,
+            List<RecoveryRule> rules) {
         this.options = options;
         this.cores = cores;
         this.codec = codec;
@@ -51,13 +53,14 @@ public final class Simulation<M> {
         this.changes = changes;
         this.applications = applications;
         this.format = format;
+        this.rules = rules;
     }
 
     /** Creates a simulation of the protocol that {@code cores} run. */
     public static <M> Simulation<M> of(
             SimOptions options, CoreFactory<M> cores, MessageCodec<M> codec) {
         return new Simulation<>(
-                options, cores, codec, () -> (stepped, cluster) -> {}, null, null, null);
+                options, cores, codec, () -> (stepped, cluster) -> {}, null, null, null, List.of());
     }
 
     /**
@@ -67,7 +70,8 @@ public final class Simulation<M> {
      * @param changes the engines to change between, including this protocol's
      */
     public Simulation<M> changing(EngineChanges changes) {
-        return new Simulation<>(options, cores, codec, invariants, changes, applications, format);
+        return new Simulation<>(
+                options, cores, codec, invariants, changes, applications, format, rules);
     }
 
     /**
@@ -76,17 +80,26 @@ public final class Simulation<M> {
      * and states.
      */
     public Simulation<M> running(Supplier<? extends SimApplication> eachWorld) {
-        return new Simulation<>(options, cores, codec, invariants, changes, eachWorld, format);
+        return new Simulation<>(
+                options, cores, codec, invariants, changes, eachWorld, format, rules);
     }
 
     /** Returns this simulation with more damage to the disks, and with nodes that repair it. */
     public Simulation<M> repairing(LogFormat records) {
-        return new Simulation<>(options, cores, codec, invariants, changes, applications, records);
+        return new Simulation<>(
+                options, cores, codec, invariants, changes, applications, records, rules);
+    }
+
+    /** Returns this simulation with worlds that end with a check of this rule of liveness. */
+    public Simulation<M> recovering(RecoveryRule rule) {
+        return new Simulation<>(
+                options, cores, codec, invariants, changes, applications, format, List.of(rule));
     }
 
     /** The same protocol in worlds of other options. */
     public Simulation<M> withOptions(SimOptions others) {
-        return new Simulation<>(others, cores, codec, invariants, changes, applications, format);
+        return new Simulation<>(
+                others, cores, codec, invariants, changes, applications, format, rules);
     }
 
     /** Returns this simulation with these faults in every world, at their highest rates. */
@@ -98,7 +111,8 @@ public final class Simulation<M> {
                 invariants,
                 changes,
                 applications,
-                format);
+                format,
+                rules);
     }
 
     /** Creates the real host on simulated lanes, around a core that {@code wrapper} may wrap. */
@@ -123,12 +137,13 @@ public final class Simulation<M> {
      * for each world.
      */
     public Simulation<M> withInvariant(Supplier<? extends ClusterInvariant<M>> eachWorld) {
-        return new Simulation<>(options, cores, codec, eachWorld, changes, applications, format);
+        return new Simulation<>(
+                options, cores, codec, eachWorld, changes, applications, format, rules);
     }
 
     /** Runs the world of {@code seed} to its end, or until it breaks a rule. */
     public SimReport run(long seed) {
-        return world(seed, 0).run();
+        return world(seed, 0).run(rules);
     }
 
     /**
@@ -137,7 +152,7 @@ public final class Simulation<M> {
      * @param linesMax how many lines to keep, the newest ones
      */
     public SimReport trace(long seed, int linesMax) {
-        return world(seed, linesMax).run();
+        return world(seed, linesMax).run(rules);
     }
 
     /**
@@ -166,7 +181,7 @@ public final class Simulation<M> {
 
     private SimulationFailure failure(long seed, String rule) {
         SimCluster again = world(seed, TRACE_LINES);
-        List<String> trace = again.run().trace();
+        List<String> trace = again.run(rules).trace();
         String message =
                 "seed "
                         + seed

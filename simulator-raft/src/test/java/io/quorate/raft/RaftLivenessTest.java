@@ -1,0 +1,61 @@
+package io.quorate.raft;
+
+import io.quorate.raft.core.RaftConfig;
+import io.quorate.raft.core.RaftCore;
+import io.quorate.raft.core.RaftMessage;
+import io.quorate.runtime.core.Priority;
+import io.quorate.testkit.sim.Fault;
+import io.quorate.testkit.sim.RecoveryRule;
+import io.quorate.testkit.sim.SimOptions;
+import io.quorate.testkit.sim.Simulation;
+import java.time.Duration;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Recovery ends soon, with large backlogs and slow disks too. */
+class RaftLivenessTest {
+
+    private static final SimOptions OPTIONS =
+            SimOptions.DEFAULT
+                    .withNodes(3, 3)
+                    .withFaults(Set.of(Fault.POWER_LOSS))
+                    .withTurmoil(Duration.ofSeconds(1))
+                    .withSegmentBytes(1 << 20);
+
+    @Test
+    void aGroupWritesWithinThreeSecondsAfterAllNodesWereKilledWithALargeBacklog() {
+        RecoveryRule rule =
+                new RecoveryRule.Backlog(
+                        50_000,
+                        Duration.ofMillis(20),
+                        Duration.ofMillis(20),
+                        Duration.ofSeconds(3));
+        group(300_000, 10_000).recovering(rule).check(1, 1);
+    }
+
+    @Test
+    void aGroupWhoseSyncsOutlastItsElectionTimeoutElectsALeader() {
+        RecoveryRule rule =
+                new RecoveryRule.Backlog(
+                        100, Duration.ofMillis(1_500), Duration.ZERO, Duration.ofSeconds(20));
+        group(300_000, 10_000).recovering(rule).check(1, 10);
+    }
+
+    @Test
+    void aFollowerWhoseInstallTakesMinutesCatchesUpUnderLoad() {
+        RecoveryRule rule =
+                new RecoveryRule.SlowInstall(Duration.ofMinutes(3), 28, Duration.ofSeconds(200));
+        group(300, 100).recovering(rule).check(1, 2);
+    }
+
+    /** The default settings, in ticks of 10 ms. */
+    private static Simulation<RaftMessage> group(int snapshotEntries, int keptEntries) {
+        RaftConfig config =
+                new RaftConfig(
+                        new RaftConfig.Timing(10, 50, 100, 500),
+                        new RaftConfig.Elections(true, true, Priority.MAX, 0),
+                        new RaftConfig.Flow(1 << 20, 256, 16 << 20, 64 << 20, 16 << 20),
+                        new RaftConfig.Retention(32 << 20, snapshotEntries, keptEntries));
+        return Simulation.of(OPTIONS, context -> new RaftCore(context, config), new RaftCodec());
+    }
+}

@@ -1,0 +1,33 @@
+package io.quorate.testkit.sim;
+
+import java.time.Duration;
+
+/**
+ * A rule of liveness: a situation that a world is put into after its faults, and the time in which
+ * it must recover. See {@link Simulation#recovering}.
+ */
+public sealed interface RecoveryRule {
+
+    /**
+     * All nodes are killed while their state machines have made none of many commands durable. They
+     * must decide a new command soon after they start.
+     *
+     * @param commands how many commands are decided before
+     * @param sync what each sync of a log takes from then on
+     * @param latency how long a message travels from then on
+     * @param limit the time from the restart to the first new decision
+     */
+    record Backlog(int commands, Duration sync, Duration latency, Duration limit)
+            implements RecoveryRule {}
+
+    /**
+     * A follower misses so much that it needs a snapshot, and each install takes long. It must
+     * catch up while clients keep writing, which leaves it no time for a second install.
+     *
+     * @param install what the install of a snapshot takes
+     * @param writesPerSecond the load throughout
+     * @param limit the time from the follower's return until it has caught up
+     */
+    record SlowInstall(Duration install, int writesPerSecond, Duration limit)
+            implements RecoveryRule {}
+}
