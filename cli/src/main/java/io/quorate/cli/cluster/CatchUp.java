@@ -7,6 +7,7 @@ import io.quorate.cli.command.UsageException;
 import io.quorate.cli.local.Deadline;
 import io.quorate.kv.client.ClusterMembers;
 import io.quorate.kv.client.KvAdmin;
+import io.quorate.kv.client.KvClientException;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -19,10 +20,26 @@ final class CatchUp {
     private static final long PAUSE_MILLIS = 250;
     private static final long SILENT_MILLIS = 2_000;
 
+    private static final Duration SLOW_ANSWER_TIMEOUT = Duration.ofSeconds(15);
+
     private final ClusterCommand command;
     private final Duration timeout;
+    private final boolean isRestarted;
+    private final long createdNanos = System.nanoTime();
+
+    /** How long this wait had lasted when the members were last requested. */
+    private long askedMillis;
 
     CatchUp(ClusterCommand command, Duration timeout) {
+        this(command, timeout, false);
+    }
+
+    /**
+     * @param isRestarted whether the leader's knowledge of the node may be that of a lost process,
+     *     so that only a new contact counts
+     */
+    CatchUp(ClusterCommand command, Duration timeout, boolean isRestarted) {
+        this.isRestarted = isRestarted;
         this.command = command;
         this.timeout = timeout;
     }
@@ -58,12 +75,16 @@ final class CatchUp {
             }
             // The wait has its own limit, so each poll gets the full timeout.
             command.endpoints().restartTimeout();
+            askedMillis = millisSince(createdNanos);
             members = admin.members();
         } while (!hasCaughtUp(members, node));
         progress.end(matched(members, node), members.decided());
     }
 
-    private static boolean hasCaughtUp(ClusterMembers members, NodeId node) {
+    private boolean hasCaughtUp(ClusterMembers members, NodeId node) {
+        if (isRestarted && !hasAnsweredWithin(members, node, askedMillis)) {
+            return false;
+        }
         Member member =
                 members.membership()
                         .member(node)
@@ -82,24 +103,44 @@ final class CatchUp {
     }
 
     /**
-     * Whether a node still answers the leader. Only a contact from now on counts, since the node
-     * may have been stopped a moment ago.
+     * Whether a member still answers the leader. Only a contact from now on counts, since the node
+     * may have been stopped a moment ago. A node whose client port is open gets more time.
      */
     static boolean answers(KvAdmin admin, NodeId node) throws InterruptedException {
-        Deadline deadline = Deadline.after(Duration.ofMillis(SILENT_MILLIS));
-        long begun = System.nanoTime();
+        long begunNanos = System.nanoTime();
+        Deadline deadline = Deadline.after(SLOW_ANSWER_TIMEOUT);
         do {
-            long waitedMillis = Duration.ofNanos(System.nanoTime() - begun).toMillis();
+            long waitedMillis = millisSince(begunNanos);
             ClusterMembers members = admin.members();
-            // A leader counts in ticks, so it may report a contact as younger than it is.
-            if (node.equals(members.node())
-                    || sinceContactMillis(members, node)
-                            .filter(age -> age + 2 * PAUSE_MILLIS < waitedMillis)
-                            .isPresent()) {
+            if (hasAnsweredWithin(members, node, waitedMillis)) {
                 return true;
+            }
+            if (waitedMillis > SILENT_MILLIS && !serves(admin, members, node)) {
+                return false;
             }
         } while (deadline.pause(PAUSE_MILLIS));
         return false;
+    }
+
+    private static long millisSince(long nanos) {
+        return Duration.ofNanos(System.nanoTime() - nanos).toMillis();
+    }
+
+    private static boolean hasAnsweredWithin(ClusterMembers members, NodeId node, long millis) {
+        // A leader counts in ticks, so it may report a contact as younger than it is.
+        return node.equals(members.node())
+                || sinceContactMillis(members, node)
+                        .filter(age -> age + 2 * PAUSE_MILLIS < millis)
+                        .isPresent();
+    }
+
+    private static boolean serves(KvAdmin admin, ClusterMembers members, NodeId node) {
+        String endpoint = members.membership().member(node).map(Member::clientAddress).orElse("");
+        try {
+            return !endpoint.isEmpty() && admin.membersAt(endpoint).node().equals(node);
+        } catch (KvClientException e) {
+            return !e.isUnanswered();
+        }
     }
 
     private static Optional<Long> sinceContactMillis(ClusterMembers members, NodeId node) {

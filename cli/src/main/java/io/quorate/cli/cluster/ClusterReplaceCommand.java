@@ -57,14 +57,15 @@ final class ClusterReplaceCommand extends MemberChangeCommand {
                 ManagedNodes.of(this, spec)
                         .filter(nodes -> nodes.members().table(node).isPresent());
         boolean staysLearner = learner || (!votes && managed.filter(isLearner(node)).isPresent());
-        if (!CatchUp.answers(admin, node)) {
+        boolean isLost = !CatchUp.answers(admin, node);
+        if (isLost) {
             demoteAndRestart(admin, node, ifVersion, managed);
         } else if (votes || staysLearner) {
             return new Result(
                     "runs and has its data; nothing was changed. To replace it, stop it first",
                     admin.members());
         }
-        new CatchUp(this, timeout)
+        new CatchUp(this, timeout, isLost)
                 .await(
                         admin,
                         node,

@@ -13,6 +13,7 @@ import io.quorate.server.config.Config;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.List;
 import java.util.OptionalLong;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -117,15 +118,22 @@ final class ClusterResizeCommand extends ClusterCommand {
         err().println("node " + node + " is a voter");
     }
 
-    private void shrink(KvAdmin admin, ClusterMembers members) {
-        NodeId node =
-                members.membership().voters().stream()
-                        .max(
-                                Comparator.comparing(
-                                                (NodeId id) -> !CatchUp.isInContact(members, id))
-                                        .thenComparing(Comparator.naturalOrder()))
-                        .orElseThrow();
+    private void shrink(KvAdmin admin, ClusterMembers members) throws InterruptedException {
+        NodeId node = toRemove(admin, members);
         admin.remove(node, OptionalLong.empty());
         err().println("node " + node + " was removed");
+    }
+
+    private NodeId toRemove(KvAdmin admin, ClusterMembers members) throws InterruptedException {
+        List<NodeId> highestFirst =
+                members.membership().voters().stream().sorted(Comparator.reverseOrder()).toList();
+        endpoints().limitEachCall();
+        for (NodeId node : highestFirst) {
+            // A new leader may not have heard from a running node yet.
+            if (!CatchUp.isInContact(members, node) && !CatchUp.answers(admin, node)) {
+                return node;
+            }
+        }
+        return highestFirst.get(0);
     }
 }
