@@ -28,6 +28,7 @@ final class TlsFile {
     private static final Pattern KEY = block("(?:RSA |EC )?PRIVATE KEY");
     private static final Pattern CERTIFICATE = block("(?:X509 |TRUSTED )?CERTIFICATE");
     private static final Pattern BUNDLE = block("PKCS7");
+    private static final Pattern END = Pattern.compile("-----END [^-]+-----");
 
     private final Path path;
     private final String text;
@@ -56,6 +57,11 @@ final class TlsFile {
 
     /** The certificates, or a bundle of them in PKCS #7, in DER; empty if there are none. */
     byte[] certificates() throws IOException {
+        int last = text.lastIndexOf("-----BEGIN");
+        if (last >= 0 && !END.matcher(text).find(last)) {
+            // The complete blocks before it would pass for the whole chain or bundle.
+            throw new IOException("its last block is cut short; copy the file again");
+        }
         List<Der> found = blocks(CERTIFICATE.matcher(text).find() ? CERTIFICATE : BUNDLE);
         binary.stream()
                 .filter(each -> isCertificate(each) || each.beginsWith(Der.IDENTIFIER))

@@ -62,6 +62,11 @@ public interface Transport extends AutoCloseable {
     /** The status of the links to all peers, in the order of their ids. */
     List<PeerLink> links();
 
+    /** The state of the transport's TLS files. Never blocks. */
+    default TlsStatus tls() {
+        return TlsStatus.NONE;
+    }
+
     /**
      * Disconnects, within 5 s. When it returns, no listener is being called and no thread, port or
      * buffer is held. Does nothing the second time.

@@ -26,6 +26,15 @@ public interface TransportProvider extends Provider {
     }
 
     /**
+     * The certificates and authorities that the node {@code self} would use; empty if there are
+     * none, or if they have {@link #fileProblems}.
+     */
+    default List<CertificateValidity> certificates(
+            Settings settings, ClusterId cluster, NodeId self) {
+        return List.of();
+    }
+
+    /**
      * Creates a transport without starting it.
      *
      * @throws ConsensusException with {@link ConsensusError.Invalid} if the address or the settings

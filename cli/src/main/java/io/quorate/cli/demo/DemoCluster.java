@@ -85,7 +85,7 @@ final class DemoCluster implements AutoCloseable {
         }
         Path folder = directory.resolve("tls");
         NodeCertificates.issue(
-                folder, "demo", Duration.ofDays(1), options.nodes, id -> List.of("localhost"));
+                folder, "demo", Duration.ofDays(365), options.nodes, id -> List.of("localhost"));
         String settings = NodeCertificates.settings(folder.toString());
         return "[transport." + options.transport + "]\n" + settings + "\n";
     }

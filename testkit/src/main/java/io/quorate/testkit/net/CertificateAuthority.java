@@ -34,7 +34,7 @@ import org.bouncycastle.util.io.pem.PemObject;
 
 /**
  * A certificate authority for tests. Its certificates are for this machine, use the curve P-256 and
- * are valid for a day.
+ * are valid for a year, or as {@link #validFor} sets.
  */
 public final class CertificateAuthority {
 
@@ -49,6 +49,7 @@ public final class CertificateAuthority {
     private final X500Name subject;
     private final KeyPair keys = newKeys();
     private final X509CertificateHolder certificate;
+    private Duration validity;
 
     /**
      * Creates an authority with a new key.
@@ -56,9 +57,24 @@ public final class CertificateAuthority {
      * @param name its name, which its certificates give as their issuer
      */
     public CertificateAuthority(String name) {
+        this(name, Duration.ofDays(365));
+    }
+
+    /**
+     * Creates an authority whose own certificate, and those that it issues, end after {@code
+     * validity}.
+     */
+    public CertificateAuthority(String name, Duration validity) {
+        this.validity = validity;
         this.subject = commonName(name);
         this.certificate =
                 sign(subject, keys, Extension.basicConstraints, true, new BasicConstraints(true));
+    }
+
+    /** Sets how long the next certificates are valid. Down to minus one hour, they have expired. */
+    public CertificateAuthority validFor(Duration newValidity) {
+        validity = newValidity;
+        return this;
     }
 
     /** Writes the authority's own certificate. */
@@ -126,7 +142,7 @@ public final class CertificateAuthority {
                             subject,
                             new BigInteger(64, new SecureRandom()).setBit(63),
                             Date.from(now.minus(Duration.ofHours(1))),
-                            Date.from(now.plus(Duration.ofDays(1))),
+                            Date.from(now.plus(validity)),
                             owner,
                             ownerKeys.getPublic())
                     .addExtension(extension, critical, value)

@@ -1,0 +1,103 @@
+package io.quorate.api.support;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+/**
+ * A value that is read from files which may change while a node runs, such as certificates. If the
+ * changed files cannot be used, it keeps the previous value, and remembers why. Thread-safe.
+ *
+ * @param <T> the parsed content of the files
+ */
+public final class Reloadable<T> implements Supplier<T> {
+
+    /** Changes beyond this size are not noticed. */
+    private static final int COMPARED_BYTES_MAX = 4 << 20;
+
+    /** What a {@link #reload} has found. */
+    public enum Outcome {
+        /** The files hold the present value, or have the same problem as before. */
+        UNCHANGED,
+        /** The files have changed, and their content is the value now. */
+        LOADED,
+        /** The files have a new {@link #problem}. */
+        REFUSED
+    }
+
+    private final List<Path> files;
+    private final UnaryOperator<T> next;
+    private volatile T value;
+    private volatile Optional<String> problem = Optional.empty();
+    private List<Object> loaded;
+
+    /**
+     * Reads the files for the first time.
+     *
+     * @param first reads them; its exception is passed on
+     * @param next reads them again, given the present value. It throws a {@link RuntimeException}
+     *     that names the file if they cannot be used
+     */
+    public Reloadable(List<Path> files, Supplier<T> first, UnaryOperator<T> next) {
+        this.files = List.copyOf(files);
+        this.next = next;
+        this.loaded = state();
+        this.value = first.get();
+    }
+
+    /** The last value that could be read. Never blocks. */
+    @Override
+    public T get() {
+        return value;
+    }
+
+    /** Why the files do not hold the present value; empty if they do. Never blocks. */
+    public Optional<String> problem() {
+        return problem;
+    }
+
+    /**
+     * Reads the files if they have changed. Refused files are tried again each time, since the
+     * cause may pass without a change of theirs.
+     */
+    public synchronized Outcome reload() {
+        List<Object> now = state();
+        if (now.equals(loaded)) {
+            problem = Optional.empty();
+            return Outcome.UNCHANGED;
+        }
+        try {
+            value = next.apply(value);
+            loaded = now;
+            problem = Optional.empty();
+            return Outcome.LOADED;
+        } catch (RuntimeException e) {
+            Optional<String> known = problem;
+            problem = Optional.of(String.valueOf(e.getMessage()));
+            return problem.equals(known) ? Outcome.UNCHANGED : Outcome.REFUSED;
+        }
+    }
+
+    /** The content and permissions of the files. A copy can keep a file's time and size. */
+    private List<Object> state() {
+        List<Object> state = new ArrayList<>();
+        for (Path file : files) {
+            try (InputStream in = Files.newInputStream(file)) {
+                state.add(ByteBuffer.wrap(in.readNBytes(COMPARED_BYTES_MAX)));
+                if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+                    state.add(Files.getPosixFilePermissions(file));
+                }
+            } catch (IOException e) {
+                state.add(e.toString());
+            }
+        }
+        return state;
+    }
+}
