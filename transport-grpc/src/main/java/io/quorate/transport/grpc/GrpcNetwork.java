@@ -14,11 +14,13 @@ import org.jspecify.annotations.Nullable;
 final class GrpcNetwork implements Network {
 
     private final @Nullable Tls tls;
+    private final int flowWindowBytes;
 
     /**
      * @param tls null for no encryption
      */
-    GrpcNetwork(@Nullable Tls tls) {
+    GrpcNetwork(@Nullable Tls tls, int flowWindowBytes) {
+        this.flowWindowBytes = flowWindowBytes;
         this.tls = tls;
     }
 
@@ -27,7 +29,7 @@ final class GrpcNetwork implements Network {
         GrpcThreads threads = new GrpcThreads(inbound.local());
         GrpcContext context = new GrpcContext(inbound.local(), tls, threads);
         try {
-            PeerServer server = new PeerServer(context, address, new PeerCalls(context, inbound));
+            PeerServer server = new PeerServer(context, address, inbound, flowWindowBytes);
             return new Started(context, server, scheduleReload(context));
         } catch (RuntimeException e) {
             threads.close(System.nanoTime() + TimeUnit.SECONDS.toNanos(2));

@@ -58,8 +58,8 @@ final class GrpcThreads {
         return EPOLL ? new EpollEventLoopGroup(1, daemons) : new NioEventLoopGroup(1, daemons);
     }
 
-    static Class<? extends ServerChannel> serverChannelType() {
-        return EPOLL ? EpollServerSocketChannel.class : NioServerSocketChannel.class;
+    static ServerChannel newServerChannel() {
+        return EPOLL ? new EpollServerSocketChannel() : new NioServerSocketChannel();
     }
 
     static Class<? extends Channel> channelType() {

@@ -1,6 +1,7 @@
 package io.quorate.transport.grpc;
 
 import io.quorate.api.CertificateIdentity;
+import io.quorate.api.CertificateValidity;
 import io.quorate.api.ClusterId;
 import io.quorate.api.Handshake;
 import io.quorate.api.HostPort;
@@ -14,6 +15,7 @@ import io.quorate.api.TransportProvider;
 import io.quorate.transport.net.NetSettings;
 import io.quorate.transport.net.NetTransport;
 import java.net.URISyntaxException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,6 +26,8 @@ import java.util.Optional;
  * JDK's selectors and TLS are used.
  */
 public final class GrpcTransportProvider implements TransportProvider {
+
+    private static final String FLOW_WINDOW = "flow_window_bytes";
 
     @Override
     public String name() {
@@ -65,8 +69,23 @@ public final class GrpcTransportProvider implements TransportProvider {
     }
 
     @Override
+    public List<CertificateValidity> certificates(
+            Settings settings, ClusterId cluster, NodeId self) {
+        return NetSettings.certificates(settings, cluster, self);
+    }
+
+    @Override
     public List<Setting> settings() {
-        return NetSettings.settings("zstd", "gzip");
+        List<Setting> settings = new ArrayList<>(NetSettings.settings("zstd", "gzip"));
+        settings.add(
+                Setting.size(
+                        FLOW_WINDOW,
+                        1 << 20,
+                        64 << 10,
+                        64 << 20,
+                        "How many bytes a peer may send to this node in one round trip, for the log and for"
+                                + " snapshots each. Raise it for distant peers: 1 MiB carries 15 MB/s at 70 ms."));
+        return List.copyOf(settings);
     }
 
     @Override
@@ -78,6 +97,10 @@ public final class GrpcTransportProvider implements TransportProvider {
                 settings.tls()
                         .map(files -> new Tls(files, identity, settings.tlsHostName()))
                         .orElse(null);
-        return new NetTransport(context, settings, new GrpcNetwork(tls));
+        return new NetTransport(
+                context,
+                settings,
+                new GrpcNetwork(tls, Math.toIntExact(context.settings().size(FLOW_WINDOW))),
+                Optional.ofNullable(tls).map(Tls::reload));
     }
 }

@@ -26,8 +26,10 @@ final class PeerCalls {
 
     private final GrpcContext context;
     private final Inbound inbound;
+    private final UnknownCallers unknown;
 
-    PeerCalls(GrpcContext context, Inbound inbound) {
+    PeerCalls(GrpcContext context, Inbound inbound, UnknownCallers unknown) {
+        this.unknown = unknown;
         this.context = context;
         this.inbound = inbound;
     }
@@ -55,6 +57,7 @@ final class PeerCalls {
         } catch (CallerRefusedException e) {
             return refuse(call, e.reason());
         }
+        unknown.admitted(call.getAttributes());
         call.sendHeaders(ownGreeting());
         BatchReader reader = reader(theirs.get().handshake().node());
         InboundStream stream =

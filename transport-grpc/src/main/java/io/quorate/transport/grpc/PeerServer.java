@@ -13,6 +13,7 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.RecvByteBufAllocator;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.HostPort;
+import io.quorate.transport.net.Inbound;
 import io.quorate.transport.net.ListenAddress;
 import io.quorate.transport.net.NetSettings;
 import java.io.IOException;
@@ -25,7 +26,8 @@ import java.util.concurrent.TimeUnit;
  * resources.
  *
  * <p>Before a handshake succeeds a caller can make this node hold one HTTP/2 flow window, one block
- * of headers, and the calls that {@link AnonymousCallLimit} allows.
+ * of headers, and the calls that {@link AnonymousCallLimit} allows. {@link UnknownCallers} limits
+ * the number of such callers.
  */
 final class PeerServer {
 
@@ -34,8 +36,6 @@ final class PeerServer {
      * reflection.
      */
     private static final int CALLS_MAX = 16;
-
-    private static final int FLOW_WINDOW_BYTES = 1 << 20;
 
     private static final int READ_BYTES_MIN = 64;
     private static final int READ_BYTES_FIRST = 2 << 10;
@@ -62,18 +62,22 @@ final class PeerServer {
      * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Invalid} if it cannot
      *     listen
      */
-    PeerServer(GrpcContext context, HostPort address, PeerCalls calls) {
+    PeerServer(GrpcContext context, HostPort address, Inbound inbound, int flowWindowBytes) {
         this.context = context;
         this.address = address;
         try {
-            this.server = build(ListenAddress.of(address, context.settings()), calls).start();
+            this.server =
+                    build(ListenAddress.of(address, context.settings()), inbound, flowWindowBytes)
+                            .start();
         } catch (IOException e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
             throw ListenAddress.refused(address, String.valueOf(cause.getMessage()));
         }
     }
 
-    private Server build(InetSocketAddress bind, PeerCalls calls) {
+    private Server build(InetSocketAddress bind, Inbound inbound, int flowWindowBytes) {
+        UnknownCallers unknown = new UnknownCallers();
+        PeerCalls calls = new PeerCalls(context, inbound, unknown);
         NetSettings settings = context.settings();
         HealthStatusManager health = new HealthStatusManager();
         health.setStatus(Wire.DESCRIPTOR.getName(), ServingStatus.SERVING);
@@ -81,7 +85,7 @@ final class PeerServer {
                 NettyServerBuilder.forAddress(bind)
                         .bossEventLoopGroup(context.threads().server())
                         .workerEventLoopGroup(context.threads().server())
-                        .channelType(GrpcThreads.serverChannelType())
+                        .channelFactory(unknown::newListener)
                         .withOption(ChannelOption.SO_REUSEADDR, true)
                         .withChildOption(READ_BUFFERS, reads())
                         .directExecutor()
@@ -90,7 +94,7 @@ final class PeerServer {
                         .maxInboundMetadataSize(Wire.METADATA_BYTES_MAX)
                         .maxConcurrentCallsPerConnection(CALLS_MAX)
                         .maxRstFramesPerWindow(RESETS_MAX, RESETS_SECONDS)
-                        .flowControlWindow(FLOW_WINDOW_BYTES)
+                        .flowControlWindow(flowWindowBytes)
                         .handshakeTimeout(settings.connectTimeoutNanos(), TimeUnit.NANOSECONDS)
                         .maxConnectionIdle(settings.keepaliveTimeoutNanos(), TimeUnit.NANOSECONDS)
                         // These pings only free the connections of dead callers, which is not

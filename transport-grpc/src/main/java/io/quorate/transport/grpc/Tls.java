@@ -99,6 +99,10 @@ final class Tls {
         return Objects.requireNonNull(client.get());
     }
 
+    TlsReload reload() {
+        return reload;
+    }
+
     void reloadIfChanged() {
         reload.reloadIfChanged();
     }

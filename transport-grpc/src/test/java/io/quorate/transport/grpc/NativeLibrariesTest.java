@@ -26,7 +26,7 @@ class NativeLibrariesTest {
             System.setProperty("io.netty.transport.noNative", "true");
             System.setProperty("io.netty.handler.ssl.noOpenSsl", "true");
             System.out.println(GrpcThreads.channelType().getSimpleName());
-            System.out.println(GrpcThreads.serverChannelType().getSimpleName());
+            System.out.println(GrpcThreads.newServerChannel().getClass().getSimpleName());
             System.out.println(clientContext() instanceof OpenSslContext);
         }
     }
@@ -35,7 +35,8 @@ class NativeLibrariesTest {
     @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
     void onLinuxSocketsAndTlsAreNative() throws SSLException {
         assertThat(GrpcThreads.channelType()).isEqualTo(EpollSocketChannel.class);
-        assertThat(GrpcThreads.serverChannelType()).isEqualTo(EpollServerSocketChannel.class);
+        assertThat(GrpcThreads.newServerChannel().getClass())
+                .isEqualTo(EpollServerSocketChannel.class);
         assertThat(clientContext()).isInstanceOf(OpenSslContext.class);
     }
 

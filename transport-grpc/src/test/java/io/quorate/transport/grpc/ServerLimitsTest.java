@@ -31,6 +31,7 @@ import io.quorate.testkit.net.TcpProxy;
 import io.quorate.testkit.transport.TransportRig;
 import io.quorate.transport.grpc.v1.Beat;
 import io.quorate.transport.net.Greeting;
+import io.quorate.transport.net.SocketNetwork;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -39,6 +40,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +62,7 @@ class ServerLimitsTest {
     /** Numbers of HTTP/2. */
     private static final int MAX_CONCURRENT_STREAMS = 3;
 
+    private static final int INITIAL_WINDOW_SIZE = 4;
     private static final int MAX_HEADER_LIST_SIZE = 6;
 
     private final TransportRig rig = new TransportRig(new GrpcTransportProvider());
@@ -345,6 +348,49 @@ class ServerLimitsTest {
                             () -> rig.create(TransportRig.handshake(ONE), "localhost:0", bad))
                     .isInstanceOf(io.quorate.api.ConsensusException.class)
                     .hasMessageContaining("must be at least");
+        }
+    }
+
+    @Test
+    void callersThatNeverGreetAreBoundedAndLockNoPeerOut() throws Exception {
+        TransportRig.Arrivals atOne = new TransportRig.Arrivals();
+        Transport patient = rig.start(ONE, atOne, Map.of("connect_timeout", "60s"));
+        HostPort at = HostPort.parse(patient.address());
+        List<Socket> silent = new ArrayList<>();
+        try {
+            for (int i = 0; i <= SocketNetwork.HANDSHAKING_MAX; i++) {
+                silent.add(new Socket(at.host(), at.port()));
+            }
+            silent.get(0).setSoTimeout(30_000);
+            silent.get(0).getInputStream().readAllBytes();
+            point(patient, TWO, two.address());
+            point(two, ONE, patient.address());
+            sendUntilItArrives(two, ONE, "still there?", atOne);
+        } finally {
+            for (Socket socket : silent) {
+                socket.close();
+            }
+        }
+    }
+
+    @Test
+    void theFlowWindowIsASetting() throws Exception {
+        HostPort at =
+                HostPort.parse(
+                        rig.start(
+                                        ONE,
+                                        new TransportRig.Arrivals(),
+                                        Map.of("flow_window_bytes", "16MiB"))
+                                .address());
+        try (Socket socket = new Socket(at.host(), at.port())) {
+            DataInputStream in = new DataInputStream(socket.getInputStream());
+            int entries = (in.readInt() >>> 8) / 6;
+            in.skipNBytes(5);
+            Map<Integer, Integer> settings = new HashMap<>();
+            for (int i = 0; i < entries; i++) {
+                settings.put(in.readUnsignedShort(), in.readInt());
+            }
+            assertThat(settings).containsEntry(INITIAL_WINDOW_SIZE, 16 << 20);
         }
     }
 }

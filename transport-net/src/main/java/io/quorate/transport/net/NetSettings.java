@@ -1,6 +1,7 @@
 package io.quorate.transport.net;
 
 import io.quorate.api.CertificateIdentity;
+import io.quorate.api.CertificateValidity;
 import io.quorate.api.ClusterId;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
@@ -207,6 +208,19 @@ public record NetSettings(
         }
         return tls(settings, self)
                 .map(files -> files.problems(new CertificateIdentity(cluster, self)))
+                .orElse(List.of());
+    }
+
+    /**
+     * The certificates and authorities of the node {@code self}; empty if it cannot use its files.
+     */
+    public static List<CertificateValidity> certificates(
+            Settings settings, ClusterId cluster, NodeId self) {
+        if (!problems(settings).isEmpty() || !fileProblems(settings, cluster, self).isEmpty()) {
+            return List.of();
+        }
+        return tls(settings, self)
+                .map(files -> files.validity(files.read(new CertificateIdentity(cluster, self))))
                 .orElse(List.of());
     }
 

@@ -9,12 +9,14 @@ import io.quorate.api.HostPort;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
+import io.quorate.api.TlsStatus;
 import io.quorate.api.Transport;
 import io.quorate.api.TransportContext;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +50,7 @@ public final class NetTransport implements Transport {
     private final TransportContext context;
     private final LocalNode local;
     private final Network network;
+    private final Optional<TlsReload> tls;
     private final HostPort address;
     private final Listeners listeners = new Listeners();
     private final Map<NodeId, Link> links = new ConcurrentSkipListMap<>();
@@ -69,6 +72,15 @@ public final class NetTransport implements Transport {
      *     payloads may be larger than 1 GiB
      */
     public NetTransport(TransportContext context, NetSettings settings, Network network) {
+        this(context, settings, network, Optional.empty());
+    }
+
+    /** Creates a transport whose network may use TLS, and that reports the state of its files. */
+    public NetTransport(
+            TransportContext context,
+            NetSettings settings,
+            Network network,
+            Optional<TlsReload> tls) {
         if (context.limits().payloadBytesMax() > PAYLOAD_BYTES_MAX) {
             throw new ConsensusError.Invalid(
                             "payloads of up to "
@@ -80,6 +92,7 @@ public final class NetTransport implements Transport {
         this.context = context;
         this.local = new LocalNode(context.handshake(), settings, context.limits());
         this.network = network;
+        this.tls = tls;
         this.address = HostPort.parse(context.listenAddress());
         context.peers().forEach(peer -> configured.put(peer.id(), peer.address()));
         updatePeers(context.peers());
@@ -92,6 +105,11 @@ public final class NetTransport implements Transport {
     @Override
     public void listen(int group, EnvelopeListener listener) {
         listeners.listen(group, listener);
+    }
+
+    @Override
+    public TlsStatus tls() {
+        return tls.map(TlsReload::status).orElse(TlsStatus.NONE);
     }
 
     @Override

@@ -1,17 +1,18 @@
 package io.quorate.transport.net;
 
 import io.quorate.api.CertificateIdentity;
+import io.quorate.api.CertificateValidity;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.PemFiles;
 import io.quorate.api.SettingProblem;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The paths of the TLS files, in PEM or DER.
@@ -78,16 +79,13 @@ public record TlsFiles(Path certificate, Path key, Path trust) {
         return problems;
     }
 
-    /** The modification time and size of each file, to detect changes; empty for a missing file. */
-    List<Object> versions() {
-        return List.of(version(certificate), version(key), version(trust));
-    }
-
-    private static Object version(Path file) {
-        try {
-            return Files.getLastModifiedTime(file) + " " + Files.size(file);
-        } catch (IOException e) {
-            return "";
-        }
+    /** The validity of the certificates and authorities that were read from these files. */
+    List<CertificateValidity> validity(TlsMaterial material) {
+        return Stream.concat(
+                        CertificateValidity.ofChain(certificate, material.chain()).stream(),
+                        CertificateValidity.ofAuthorities(
+                                trust, material.authorities(), material.chain(), Instant.now())
+                                .stream())
+                .toList();
     }
 }

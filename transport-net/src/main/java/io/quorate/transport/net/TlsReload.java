@@ -1,10 +1,14 @@
 package io.quorate.transport.net;
 
 import io.quorate.api.CertificateIdentity;
+import io.quorate.api.CertificateValidity;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
+import io.quorate.api.TlsStatus;
+import io.quorate.api.support.Reloadable;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -14,7 +18,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Loads the TLS files of a node, and reloads them when they change. They are checked before they
- * are used: the certificate must name the node, and the key must be that of the certificate.
+ * are used: the certificate must name the node, and the key must be that of the certificate. A
+ * certificate that replaces another must be valid.
  */
 public final class TlsReload {
 
@@ -31,8 +36,7 @@ public final class TlsReload {
     private final TlsFiles files;
     private final CertificateIdentity self;
     private final Taker taker;
-    private List<Object> loadedVersions;
-    private String loggedProblem = "";
+    private final Reloadable<List<CertificateValidity>> loaded;
 
     /**
      * Reads the files, and passes their content to {@code taker}.
@@ -45,37 +49,40 @@ public final class TlsReload {
         this.files = files;
         this.self = self;
         this.taker = taker;
-        this.loadedVersions = files.versions();
-        load();
+        this.loaded =
+                new Reloadable<>(
+                        List.of(files.certificate(), files.key(), files.trust()),
+                        () -> take(files.read(self)),
+                        previous -> takeIfValid());
     }
 
     /**
      * Loads the files if they have changed. If they are unusable, logs that and keeps the old ones.
      */
-    public synchronized void reloadIfChanged() {
-        List<Object> now = files.versions();
-        if (now.equals(loadedVersions)) {
-            return;
-        }
-        try {
-            load();
-            // Set only after a successful load: an unreadable file can become readable without
-            // changing its time or size.
-            loadedVersions = now;
-            loggedProblem = "";
+    public void reloadIfChanged() {
+        Reloadable.Outcome outcome = loaded.reload();
+        if (outcome == Reloadable.Outcome.LOADED) {
             LOG.info("{} loaded new TLS files, {}", self, files.certificate());
-        } catch (RuntimeException e) {
-            String why = String.valueOf(e.getMessage());
-            if (!why.equals(loggedProblem)) {
-                loggedProblem = why;
-                LOG.warn("{} keeps its old TLS files: {}", self, why);
-            }
+        } else if (outcome == Reloadable.Outcome.REFUSED) {
+            LOG.warn("{} keeps its old TLS files: {}", self, loaded.problem().orElse(""));
         }
     }
 
-    private void load() {
+    TlsStatus status() {
+        return new TlsStatus(loaded.get(), loaded.problem());
+    }
+
+    private List<CertificateValidity> takeIfValid() {
+        TlsMaterial material = files.read(self);
+        CertificateValidity.requireValid(
+                files.certificate(), material.chain().get(0), Instant.now());
+        return take(material);
+    }
+
+    private List<CertificateValidity> take(TlsMaterial material) {
         try {
-            taker.take(files.read(self));
+            taker.take(material);
+            return files.validity(material);
         } catch (GeneralSecurityException | IOException e) {
             throw new ConsensusError.Invalid("TLS cannot be set up: " + e.getMessage())
                     .asException();

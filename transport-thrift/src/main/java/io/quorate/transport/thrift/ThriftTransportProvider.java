@@ -1,6 +1,7 @@
 package io.quorate.transport.thrift;
 
 import io.quorate.api.CertificateIdentity;
+import io.quorate.api.CertificateValidity;
 import io.quorate.api.ClusterId;
 import io.quorate.api.Handshake;
 import io.quorate.api.HostPort;
@@ -50,6 +51,12 @@ public final class ThriftTransportProvider implements TransportProvider {
     }
 
     @Override
+    public List<CertificateValidity> certificates(
+            Settings settings, ClusterId cluster, NodeId self) {
+        return NetSettings.certificates(settings, cluster, self);
+    }
+
+    @Override
     public List<Setting> settings() {
         return NetSettings.settings("zstd");
     }
@@ -66,6 +73,7 @@ public final class ThriftTransportProvider implements TransportProvider {
         return new NetTransport(
                 context,
                 settings,
-                (address, inbound) -> ThriftProtocol.start(address, inbound, tls));
+                (address, inbound) -> ThriftProtocol.start(address, inbound, tls),
+                Optional.ofNullable(tls).map(Tls::reload));
     }
 }

@@ -80,6 +80,10 @@ final class Tls {
                         .createSocket(raw, host, port, true);
     }
 
+    TlsReload reload() {
+        return reload;
+    }
+
     void reloadIfChanged() {
         reload.reloadIfChanged();
     }

@@ -1,0 +1,51 @@
+package io.quorate.transport.grpc;
+
+import io.grpc.Attributes;
+import io.grpc.Grpc;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ServerChannel;
+import io.quorate.transport.net.SocketNetwork;
+import java.net.SocketAddress;
+import java.util.LinkedHashSet;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * Limits the incoming connections on which no peer has completed the handshake. An additional one
+ * closes the oldest, so that they can neither use up the file descriptors nor lock peers out.
+ * Confined to the server's event loop.
+ */
+final class UnknownCallers extends ChannelInboundHandlerAdapter {
+
+    /** The oldest first. */
+    private final Set<Channel> channels = new LinkedHashSet<>();
+
+    /** Creates the channel at which the server listens. */
+    ServerChannel newListener() {
+        ServerChannel listener = GrpcThreads.newServerChannel();
+        listener.pipeline().addLast(this);
+        return listener;
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object accepted) {
+        if (channels.size() >= SocketNetwork.HANDSHAKING_MAX) {
+            Channel oldest = channels.iterator().next();
+            channels.remove(oldest);
+            // Bypasses gRPC's graceful close, which waits for the caller.
+            oldest.unsafe().close(oldest.voidPromise());
+        }
+        Channel channel = (Channel) accepted;
+        channels.add(channel);
+        channel.closeFuture().addListener(closed -> channels.remove(channel));
+        context.fireChannelRead(channel);
+    }
+
+    /** Exempts a connection from the limit, since a peer has completed the handshake on it. */
+    void admitted(Attributes connection) {
+        SocketAddress remote = connection.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
+        channels.removeIf(channel -> Objects.equals(channel.remoteAddress(), remote));
+    }
+}
