@@ -7,7 +7,9 @@ module io.quorate.kv.grpc {
     requires io.grpc.protobuf;
     requires static io.grpc.services;
     requires io.grpc.stub;
+    requires io.netty.buffer;
     requires io.netty.common;
+    requires io.netty.handler;
     requires io.netty.transport;
     requires io.netty.transport.classes.epoll;
     requires static transitive org.jspecify;

@@ -4,18 +4,23 @@ import com.google.protobuf.Message;
 import io.grpc.Context;
 import io.grpc.Contexts;
 import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.StatusRuntimeException;
+import io.grpc.health.v1.HealthGrpc;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvFailure;
+import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvSink;
 import io.quorate.kv.protocol.KvStream;
+import io.quorate.kv.protocol.Overload;
+import io.quorate.kv.v1.ErrorDetail;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -23,9 +28,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * Intercepts every call of a {@link GrpcFrontEnd}: it enforces the connection limit, and makes the
- * caller and the connection available to the method. The static methods work only while that method
- * runs. Those that reply enforce the limit on unread replies.
+ * Intercepts every call of a {@link GrpcFrontEnd}: it enforces the limits of connections and
+ * memory, and makes the caller and the connection available to the method. The static methods work
+ * only while that method runs. Those that reply enforce the limit on unread replies.
  */
 final class CallContext implements ServerInterceptor {
 
@@ -48,16 +53,16 @@ final class CallContext implements ServerInterceptor {
         if (closing && call.getMethodDescriptor().getType() != MethodType.BIDI_STREAMING) {
             return refuse(
                     call,
-                    GrpcErrors.status(
-                            KvFailure.answer(
-                                            KvErrorCode.UNAVAILABLE,
-                                            "the node is shutting down",
-                                            false)
-                                    .detail()));
+                    KvFailure.answer(KvErrorCode.UNAVAILABLE, "the node is shutting down", false)
+                            .detail());
         }
         ServedConnection connection = call.getAttributes().get(ServedConnection.KEY);
-        if (!connection.admit()) {
-            return refuse(call, Overload.CONNECTIONS.failure());
+        if (connection == null || !(connection.admit() || isProbe(call.getMethodDescriptor()))) {
+            return refuse(call, Overload.CONNECTIONS.detail());
+        }
+        CallMemory memory = CallMemory.current();
+        if (!memory.begin(call, connection)) {
+            return refuse(call, Overload.MEMORY.detail());
         }
         KvCaller caller =
                 new KvCaller(
@@ -68,11 +73,19 @@ final class CallContext implements ServerInterceptor {
                         Optional.ofNullable(Context.current().getDeadline())
                                 .map(deadline -> deadline.timeRemaining(TimeUnit.NANOSECONDS))
                                 .map(Duration::ofNanos));
-        return Contexts.interceptCall(
-                Context.current().withValues(CALLER, caller, CONNECTION, connection),
-                call,
-                headers,
-                next);
+        return memory.guard(
+                Contexts.interceptCall(
+                        Context.current().withValues(CALLER, caller, CONNECTION, connection),
+                        call,
+                        headers,
+                        next));
+    }
+
+    /** Surplus connections may ask for status and health, so that operators can see the problem. */
+    private static boolean isProbe(MethodDescriptor<?, ?> method) {
+        String name = method.getFullMethodName();
+        return name.equals(GrpcMethods.of(KvMethod.STATUS).getFullMethodName())
+                || name.equals(HealthGrpc.getCheckMethod().getFullMethodName());
     }
 
     static KvCaller caller() {
@@ -84,8 +97,8 @@ final class CallContext implements ServerInterceptor {
     }
 
     /** Closes a call with an error, and returns a listener that ignores its messages. */
-    static <Q> ServerCall.Listener<Q> refuse(
-            ServerCall<Q, ?> call, StatusRuntimeException refusal) {
+    static <Q> ServerCall.Listener<Q> refuse(ServerCall<Q, ?> call, ErrorDetail error) {
+        StatusRuntimeException refusal = GrpcErrors.status(error);
         call.close(refusal.getStatus(), refusal.getTrailers());
         return new ServerCall.Listener<>() {};
     }
@@ -100,8 +113,11 @@ final class CallContext implements ServerInterceptor {
                 (reply, failure) -> {
                     if (failure != null) {
                         call.onError(GrpcErrors.status(KvFailure.of(failure).detail()));
-                    } else if (!unread.reserve(reply.getSerializedSize())) {
-                        call.onError(GrpcErrors.status(Overload.UNREAD.insteadOf(reply)));
+                        return;
+                    }
+                    Optional<Overload> overload = unread.reserve(reply.getSerializedSize());
+                    if (overload.isPresent()) {
+                        call.onError(GrpcErrors.status(overload.get().insteadOf(reply)));
                     } else {
                         call.onNext(reply);
                         call.onCompleted();

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -133,6 +134,16 @@ final class CallStream extends ClientCall.Listener<byte[]> {
         StreamedCall<Q, A> call = new StreamedCall<>(method, request, timeoutNanos);
         calls.submit(call);
         return call.future();
+    }
+
+    /** Stops accepting calls. Those that were sent can still be answered. */
+    void retire() {
+        try {
+            loop.execute(this::halfClose);
+        } catch (RejectedExecutionException e) {
+            // The connection is closed, and its stream has ended with it.
+            state = State.CLOSED;
+        }
     }
 
     // ---- event loop only ----

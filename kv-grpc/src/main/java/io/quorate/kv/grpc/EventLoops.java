@@ -64,7 +64,7 @@ final class EventLoops {
         return EPOLL ? EpollSocketChannel.class : NioSocketChannel.class;
     }
 
-    static Class<? extends ServerChannel> serverChannelType() {
-        return EPOLL ? EpollServerSocketChannel.class : NioServerSocketChannel.class;
+    static ServerChannel newServerChannel() {
+        return EPOLL ? new EpollServerSocketChannel() : new NioServerSocketChannel();
     }
 }

@@ -14,8 +14,8 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusException;
-import io.grpc.TlsChannelCredentials;
 import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.NettySslContextChannelCredentials;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
@@ -104,11 +104,7 @@ final class GrpcConnection implements KvConnection {
     }
 
     private static ChannelCredentials credentials(KvTls tls) {
-        TlsChannelCredentials.Builder credentials =
-                TlsChannelCredentials.newBuilder().trustManager(tls.trustManagers());
-        return tls.certificate().isPresent()
-                ? credentials.keyManager(tls.keyManagers()).build()
-                : credentials.build();
+        return NettySslContextChannelCredentials.create(ReloadingSslContext.forClient(tls));
     }
 
     private static ManagedChannel connect(String endpoint, KvSecurity security, EventLoop loop) {
@@ -156,7 +152,12 @@ final class GrpcConnection implements KvConnection {
                 && channel.getState(false) == ConnectivityState.READY) {
             synchronized (this) {
                 if (stream == last && !closed) {
-                    stream = CallStream.open(calls, loop, callbacks, this::callUnary);
+                    CallStream opened = CallStream.open(calls, loop, callbacks, this::callUnary);
+                    stream = opened;
+                    // After a GOAWAY, such as a proxy's, the channel takes a new connection, but
+                    // open
+                    // streams stay on the old one until it is cut.
+                    channel.notifyWhenStateChanged(ConnectivityState.READY, opened::retire);
                 }
             }
         }

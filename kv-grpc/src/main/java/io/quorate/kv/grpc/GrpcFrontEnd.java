@@ -3,20 +3,18 @@ package io.quorate.kv.grpc;
 import io.grpc.InsecureServerCredentials;
 import io.grpc.Server;
 import io.grpc.ServerCredentials;
-import io.grpc.TlsServerCredentials;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.netty.NettyServerBuilder;
+import io.grpc.netty.NettySslContextServerCredentials;
 import io.grpc.protobuf.services.HealthStatusManager;
 import io.netty.channel.EventLoopGroup;
 import io.quorate.api.HostPort;
+import io.quorate.kv.protocol.ClientBudget;
 import io.quorate.kv.protocol.FrontEndContext;
-import io.quorate.kv.protocol.FrontEndContext.ClientCertificates;
 import io.quorate.kv.protocol.FrontEndLimits;
 import io.quorate.kv.protocol.KvFrontEnd;
-import io.quorate.kv.protocol.KvTls;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 
@@ -25,6 +23,8 @@ final class GrpcFrontEnd implements KvFrontEnd {
 
     /** How long a client may be silent before the server sends it a keepalive ping. */
     private static final long KEEPALIVE_SECONDS = 60;
+
+    private static final long HANDSHAKE_SECONDS = 10;
 
     /**
      * The window in which the cancelled calls of a connection are counted; too many close it. Each
@@ -41,27 +41,30 @@ final class GrpcFrontEnd implements KvFrontEnd {
     private final ServedConnections connections;
     private final HealthStatusManager health = new HealthStatusManager();
 
-    GrpcFrontEnd(FrontEndContext context, FrontEndLimits limits) {
-        this(context, limits, new KvGrpcApi(context));
+    GrpcFrontEnd(FrontEndContext context, ClientBudget budget) {
+        this(context, budget, new KvGrpcApi(context));
     }
 
-    GrpcFrontEnd(FrontEndContext context, FrontEndLimits limits, GrpcApi api) {
+    GrpcFrontEnd(FrontEndContext context, ClientBudget budget, GrpcApi api) {
+        FrontEndLimits limits = budget.limits();
+        ServerCredentials credentials = credentials(context);
         this.api = api;
         this.host = context.host();
-        this.connections = new ServedConnections(limits);
+        this.connections = new ServedConnections(budget);
         this.threads =
                 EventLoops.create(
                         "kv-grpc", Math.max(2, Runtime.getRuntime().availableProcessors()));
         try {
             this.server =
                     NettyServerBuilder.forAddress(
-                                    new InetSocketAddress(host, context.port()),
-                                    credentials(context))
+                                    new InetSocketAddress(host, context.port()), credentials)
                             .bossEventLoopGroup(threads)
                             .workerEventLoopGroup(threads)
-                            .channelType(EventLoops.serverChannelType())
+                            .channelFactory(connections::newListener)
+                            .handshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS)
                             .directExecutor()
                             .addTransportFilter(connections)
+                            .addStreamTracerFactory(CallMemory.FACTORY)
                             .intercept(calls)
                             .addServices(api.services(threads))
                             .addService(health.getHealthService())
@@ -79,7 +82,7 @@ final class GrpcFrontEnd implements KvFrontEnd {
             EventLoops.stop(threads);
             throw context.bindFailure(e.getCause() == null ? e : e.getCause());
         }
-        setHealth(ServingStatus.SERVING);
+        tellServing(context.node().map(node -> node.servingState().isServing()).orElse(true));
     }
 
     /** Sets the health status of the server, and of each of its services. */
@@ -92,26 +95,20 @@ final class GrpcFrontEnd implements KvFrontEnd {
     }
 
     @Override
+    public void tellServing(boolean serving) {
+        setHealth(serving ? ServingStatus.SERVING : ServingStatus.NOT_SERVING);
+    }
+
+    @Override
     public void tellNotServing() {
         setHealth(ServingStatus.NOT_SERVING);
     }
 
     private static ServerCredentials credentials(FrontEndContext context) {
-        Optional<KvTls> tls = context.tls();
-        if (tls.isEmpty()) {
-            return InsecureServerCredentials.create();
-        }
-        TlsServerCredentials.Builder credentials =
-                TlsServerCredentials.newBuilder().keyManager(tls.get().keyManagers());
-        return tls.get().trust().isPresent()
-                ? credentials
-                        .trustManager(tls.get().trustManagers())
-                        .clientAuth(
-                                context.certificates() == ClientCertificates.REQUIRED
-                                        ? TlsServerCredentials.ClientAuth.REQUIRE
-                                        : TlsServerCredentials.ClientAuth.OPTIONAL)
-                        .build()
-                : credentials.build();
+        return context.tls()
+                .map(tls -> ReloadingSslContext.forServer(tls, context.certificates()))
+                .map(NettySslContextServerCredentials::create)
+                .orElseGet(InsecureServerCredentials::create);
     }
 
     @Override

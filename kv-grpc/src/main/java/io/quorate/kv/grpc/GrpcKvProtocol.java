@@ -1,7 +1,6 @@
 package io.quorate.kv.grpc;
 
 import io.quorate.kv.protocol.FrontEndContext;
-import io.quorate.kv.protocol.FrontEndLimits;
 import io.quorate.kv.protocol.KvConnection;
 import io.quorate.kv.protocol.KvFrontEnd;
 import io.quorate.kv.protocol.KvProtocol;
@@ -41,6 +40,6 @@ public final class GrpcKvProtocol implements KvProtocol {
 
     @Override
     public KvFrontEnd serve(FrontEndContext context) {
-        return new GrpcFrontEnd(context, FrontEndLimits.DEFAULT);
+        return new GrpcFrontEnd(context, context.budget());
     }
 }

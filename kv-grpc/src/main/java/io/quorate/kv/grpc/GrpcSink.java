@@ -5,6 +5,8 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvSink;
 import io.quorate.kv.protocol.KvStream;
+import io.quorate.kv.protocol.Overload;
+import java.util.Optional;
 
 /**
  * Sends the replies of a server-streaming call. It follows gRPC's flow control, and fails the
@@ -36,7 +38,11 @@ final class GrpcSink<A extends Message> implements KvSink<A> {
                     unread.close();
                     opened.cancel();
                 });
-        call.setOnReadyHandler(opened::wake);
+        call.setOnReadyHandler(
+                () -> {
+                    releaseIfRead();
+                    opened.wake();
+                });
         if (ended) {
             opened.cancel();
         }
@@ -52,15 +58,21 @@ final class GrpcSink<A extends Message> implements KvSink<A> {
         if (ended) {
             return;
         }
-        if (call.isReady()) {
-            unread.releaseAll();
-        }
-        if (unread.reserve(reply.getSerializedSize())) {
+        releaseIfRead();
+        Optional<Overload> overload = unread.reserve(reply.getSerializedSize());
+        if (overload.isEmpty()) {
             call.onNext(reply);
+            releaseIfRead();
         } else {
             ended = true;
-            call.onError(Overload.UNREAD.failure());
+            call.onError(GrpcErrors.status(overload.get().detail()));
             stream.cancel();
+        }
+    }
+
+    private void releaseIfRead() {
+        if (call.isReady()) {
+            unread.releaseAll();
         }
     }
 

@@ -10,6 +10,7 @@ import io.netty.util.concurrent.EventExecutor;
 import io.quorate.kv.protocol.FrontEndContext;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvService;
+import io.quorate.kv.protocol.Overload;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -79,7 +80,7 @@ final class KvGrpcApi implements GrpcApi {
         ServedConnection connection = CallContext.connection();
         if (!connection.admitStream()) {
             connection.streamEnded();
-            return CallContext.refuse(stream, Overload.STREAMS.failure());
+            return CallContext.refuse(stream, Overload.STREAMS.detail());
         }
         ServedCalls served =
                 new ServedCalls(
@@ -87,8 +88,7 @@ final class KvGrpcApi implements GrpcApi {
                         currentLoop(eventLoops),
                         context.admission(),
                         CallContext.caller(),
-                        connection.new UnreadBytes(),
-                        connection.calls(),
+                        connection,
                         ended -> {
                             streams.remove(ended);
                             connection.streamEnded();

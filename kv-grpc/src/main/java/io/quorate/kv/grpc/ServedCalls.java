@@ -10,10 +10,12 @@ import io.grpc.Status;
 import io.netty.util.concurrent.EventExecutor;
 import io.quorate.api.Burst;
 import io.quorate.kv.KvErrorCode;
+import io.quorate.kv.protocol.BufferLimit;
 import io.quorate.kv.protocol.KvAdmission;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
+import io.quorate.kv.protocol.Overload;
 import io.quorate.kv.protocol.ReplyQueue;
 import io.quorate.kv.v1.AnswerBatch;
 import io.quorate.kv.v1.Call;
@@ -55,11 +57,19 @@ final class ServedCalls extends ServerCall.Listener<byte[]> {
     private final KvCaller caller;
     private final ServedConnection.UnreadBytes unread;
     private final CallLimit calls;
+    private final BufferLimit.Share memory;
+
+    /** One object, by which the call limit recognizes a stream that waits already. */
+    private final Runnable resume = this::drain;
+
     private final Consumer<ServedCalls> onEnd;
     private final ReplyQueue<StreamedAnswer> answers;
     private volatile boolean closed;
     private long lastId;
     private int inFlight;
+
+    /** The memory that the calls in flight are charged together. */
+    private long inFlightBytes;
 
     /**
      * A batch that arrived while other streams had used up the call limit; null if there is none.
@@ -70,8 +80,6 @@ final class ServedCalls extends ServerCall.Listener<byte[]> {
     private boolean draining;
 
     /**
-     * @param unread counts the answers that the client has not read
-     * @param calls counts the calls of the connection
      * @param onEnd runs when the stream has ended
      */
     ServedCalls(
@@ -79,15 +87,15 @@ final class ServedCalls extends ServerCall.Listener<byte[]> {
             EventExecutor loop,
             KvAdmission admission,
             KvCaller caller,
-            ServedConnection.UnreadBytes unread,
-            CallLimit calls,
+            ServedConnection connection,
             Consumer<ServedCalls> onEnd) {
         this.stream = stream;
         this.loop = loop;
         this.admission = admission;
         this.caller = caller;
-        this.unread = unread;
-        this.calls = calls;
+        this.unread = connection.new UnreadBytes();
+        this.calls = connection.calls();
+        this.memory = connection.openShare(() -> !stream.isReady());
         this.onEnd = onEnd;
         this.answers = new ReplyQueue<>(loop, this::drain);
     }
@@ -129,7 +137,7 @@ final class ServedCalls extends ServerCall.Listener<byte[]> {
             return;
         }
         if (!calls.isBelowLimit()) {
-            calls.await(this::drain);
+            calls.await(resume);
         } else if (!draining) {
             readRequested = true;
             stream.request(1);
@@ -146,17 +154,23 @@ final class ServedCalls extends ServerCall.Listener<byte[]> {
     }
 
     private void executeBatch(byte[] batch) {
+        int before = inFlight;
+        boolean fits = memory.tryAdd(batch.length);
+        inFlightBytes += fits ? batch.length : 0;
         try {
-            BatchCodec.read(batch, this::readCall, (tag, in) -> false);
+            BatchCodec.read(batch, in -> readCall(in, fits), (tag, in) -> false);
         } catch (IOException e) {
             closed = true;
             stream.close(
                     Status.INVALID_ARGUMENT.withDescription("a batch cannot be read: " + e),
                     new Metadata());
         }
+        long callBytes = (long) (inFlight - before) * BufferLimit.CALL_BYTES;
+        memory.add(callBytes);
+        inFlightBytes += callBytes;
     }
 
-    private void readCall(CodedInputStream in) throws IOException {
+    private void readCall(CodedInputStream in, boolean fits) throws IOException {
         long id = 0;
         long timeoutMillis = 0;
         String method = "";
@@ -176,6 +190,8 @@ final class ServedCalls extends ServerCall.Listener<byte[]> {
         KvMethod<?, ?> known = METHODS.get(method);
         if (known == null) {
             answer(StreamedAnswer.alone(id));
+        } else if (!fits) {
+            answer(StreamedAnswer.failure(id, Overload.MEMORY.detail()));
         } else {
             serve(id, known, timeoutMillis, request);
         }
@@ -216,8 +232,8 @@ final class ServedCalls extends ServerCall.Listener<byte[]> {
             return StreamedAnswer.alone(id);
         }
         return unread.reserve(size)
-                ? StreamedAnswer.reply(id, reply)
-                : StreamedAnswer.failure(id, Overload.UNREAD.insteadOf(reply));
+                .map(overload -> StreamedAnswer.failure(id, overload.insteadOf(reply)))
+                .orElseGet(() -> StreamedAnswer.reply(id, reply));
     }
 
     private void answer(StreamedAnswer answered) {
@@ -243,7 +259,11 @@ final class ServedCalls extends ServerCall.Listener<byte[]> {
         }
     }
 
+    /** Releases the average memory of a call for each one that has ended. */
     private void releaseCalls(int ended) {
+        long bytes = ended == inFlight ? inFlightBytes : inFlightBytes / inFlight * ended;
+        memory.add(-bytes);
+        inFlightBytes -= bytes;
         inFlight -= ended;
         calls.onCallsEnded(ended);
     }
@@ -270,6 +290,7 @@ final class ServedCalls extends ServerCall.Listener<byte[]> {
         answers.pending().clear();
         unread.close();
         releaseCalls(inFlight);
+        memory.close();
         onEnd.accept(this);
     }
 }

@@ -1,8 +1,12 @@
 package io.quorate.kv.grpc;
 
 import io.grpc.Attributes;
-import io.quorate.kv.protocol.FrontEndLimits;
+import io.quorate.kv.protocol.BufferLimit;
+import io.quorate.kv.protocol.ClientBudget;
+import io.quorate.kv.protocol.ConnectionLimit;
 import io.quorate.kv.protocol.KvCaller;
+import io.quorate.kv.protocol.Overload;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
@@ -15,46 +19,52 @@ final class ServedConnection {
     /**
      * Replies up to this size, which include those to plain writes, do not count as unread bytes.
      */
-    private static final int SMALL_BYTES = 4 << 10;
+    private static final int SMALL_BYTES = BufferLimit.CALL_BYTES;
 
     /** A client needs one stream; a proxy may carry the streams of several clients. */
     private static final int STREAMS_MAX = 16;
 
     private final KvCaller peer;
-    private final BooleanSupplier reserveSlot;
+    private final ConnectionLimit.Permit permit;
+    private final BufferLimit buffers;
     private final long unreadBytesMax;
     private final AtomicLong unreadBytes = new AtomicLong();
     private final AtomicInteger streams = new AtomicInteger();
     private final CallLimit calls;
-    private volatile boolean admitted;
 
     /**
      * @param peer the client's address and certificate
-     * @param reserveSlot reserves one of the front end's connection slots, and returns false if
-     *     none is free
      */
-    ServedConnection(KvCaller peer, BooleanSupplier reserveSlot, FrontEndLimits limits) {
+    ServedConnection(KvCaller peer, ConnectionLimit.Permit permit, ClientBudget budget) {
         this.peer = peer;
-        this.reserveSlot = reserveSlot;
-        this.unreadBytesMax = limits.unreadBytesMax();
-        this.calls = new CallLimit(limits.callsMax());
+        this.permit = permit;
+        this.buffers = budget.buffers();
+        this.unreadBytesMax = budget.limits().unreadBytesMax();
+        this.calls = new CallLimit(budget.limits().callsMax());
     }
 
     KvCaller peer() {
         return peer;
     }
 
-    /**
-     * Whether this connection's calls are served. The first call reserves a connection slot, if one
-     * is free.
-     */
+    /** Whether this connection's calls are served. */
     boolean admit() {
-        return admitted || takeSlot();
+        return permit.admit();
     }
 
-    private synchronized boolean takeSlot() {
-        admitted = admitted || reserveSlot.getAsBoolean();
-        return admitted;
+    /**
+     * Opens a share of the node's memory. If it stalls, the whole connection is closed: gRPC frees
+     * the unread replies of a call in no other way.
+     *
+     * @param waitsForClient whether a stall is the client's fault
+     */
+    BufferLimit.Share openShare(BooleanSupplier waitsForClient) {
+        return buffers.open(
+                () -> {
+                    if (waitsForClient.getAsBoolean()) {
+                        permit.disconnect();
+                    }
+                });
     }
 
     /**
@@ -74,30 +84,28 @@ final class ServedConnection {
         streams.decrementAndGet();
     }
 
-    boolean isAdmitted() {
-        return admitted;
-    }
-
     /** The share that one call or stream has in the connection's unread bytes. */
     final class UnreadBytes {
+        private final BufferLimit.Share memory = openShare(() -> true);
         private long bytes;
         private boolean closed;
 
-        /** Counts a reply as unread, or returns false if that would exceed the limit. */
-        boolean reserve(int size) {
-            return size <= SMALL_BYTES || reserveLarge(size);
+        /** Counts a reply as unread, or returns the limit that it would exceed. */
+        Optional<Overload> reserve(int size) {
+            return size <= SMALL_BYTES ? Optional.empty() : reserveLarge(size);
         }
 
-        private synchronized boolean reserveLarge(int size) {
+        private synchronized Optional<Overload> reserveLarge(int size) {
             if (closed) {
-                return true;
+                return Optional.empty();
             }
-            if (unreadBytes.addAndGet(size) > unreadBytesMax) {
+            boolean fits = unreadBytes.addAndGet(size) <= unreadBytesMax;
+            if (!fits || !memory.tryAdd(size)) {
                 unreadBytes.addAndGet(-size);
-                return false;
+                return Optional.of(fits ? Overload.MEMORY : Overload.UNREAD);
             }
             bytes += size;
-            return true;
+            return Optional.empty();
         }
 
         /** Stops counting a reply that was written while the client was keeping up. */
@@ -110,6 +118,7 @@ final class ServedConnection {
         private synchronized void releaseLarge(int size) {
             if (!closed) {
                 unreadBytes.addAndGet(-size);
+                memory.add(-size);
                 bytes -= size;
             }
         }
@@ -117,12 +126,14 @@ final class ServedConnection {
         /** Stops counting all earlier replies, because the client has read nearly all of them. */
         synchronized void releaseAll() {
             unreadBytes.addAndGet(-bytes);
+            memory.add(-bytes);
             bytes = 0;
         }
 
         synchronized void close() {
             closed = true;
             releaseAll();
+            memory.close();
         }
     }
 }

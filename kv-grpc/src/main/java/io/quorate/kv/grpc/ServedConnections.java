@@ -3,56 +3,87 @@ package io.quorate.kv.grpc;
 import io.grpc.Attributes;
 import io.grpc.Grpc;
 import io.grpc.ServerTransportFilter;
-import io.quorate.kv.protocol.FrontEndLimits;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ServerChannel;
+import io.quorate.kv.protocol.ClientBudget;
+import io.quorate.kv.protocol.ConnectionLimit;
 import io.quorate.kv.protocol.KvCaller;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.net.SocketAddress;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the client connections of a front end. A connection takes one of a limited number of slots
- * at its first call. Its certificate is read once, when it opens.
+ * Tracks the client connections of a front end. Each counts from the moment at which it is
+ * accepted, which gRPC does not report. Its certificate is read once, after the handshake.
  */
 final class ServedConnections extends ServerTransportFilter {
 
-    private final FrontEndLimits limits;
-    private final AtomicInteger slots = new AtomicInteger();
+    /** Identifies a socket: gRPC does not reveal the channel of a connection. */
+    private record Ends(@Nullable SocketAddress local, @Nullable SocketAddress remote) {}
 
-    ServedConnections(FrontEndLimits limits) {
-        this.limits = limits;
+    private final ClientBudget budget;
+    private final ConnectionLimit.Port port;
+    private final Map<Ends, ConnectionLimit.Permit> permits = new ConcurrentHashMap<>();
+
+    ServedConnections(ClientBudget budget) {
+        this.budget = budget;
+        this.port = budget.addPort();
+    }
+
+    /** Creates the channel at which the front end listens. */
+    ServerChannel newListener() {
+        ServerChannel listener = EventLoops.newServerChannel();
+        listener.pipeline().addLast(new Acceptor());
+        return listener;
+    }
+
+    private final class Acceptor extends ChannelInboundHandlerAdapter {
+        @Override
+        public void channelRead(ChannelHandlerContext context, Object accepted) {
+            Channel channel = (Channel) accepted;
+            Optional<ConnectionLimit.Permit> permit = port.accept(() -> disconnect(channel));
+            if (permit.isEmpty()) {
+                channel.unsafe().closeForcibly();
+                return;
+            }
+            Ends ends = new Ends(channel.localAddress(), channel.remoteAddress());
+            permits.put(ends, permit.get());
+            channel.closeFuture()
+                    .addListener(
+                            closed -> {
+                                permits.remove(ends, permit.get());
+                                permit.get().release();
+                            });
+            context.fireChannelRead(channel);
+        }
+    }
+
+    /** Bypasses gRPC's graceful close, which waits for the client. */
+    private static void disconnect(Channel channel) {
+        channel.eventLoop().execute(() -> channel.unsafe().close(channel.voidPromise()));
     }
 
     @Override
     public Attributes transportReady(Attributes attributes) {
+        SocketAddress remote = attributes.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
+        ConnectionLimit.Permit permit =
+                permits.get(new Ends(attributes.get(Grpc.TRANSPORT_ATTR_LOCAL_ADDR), remote));
+        if (permit == null) {
+            // The socket has closed during the handshake.
+            return attributes;
+        }
+        KvCaller peer = KvCaller.ofPeer(remote, attributes.get(Grpc.TRANSPORT_ATTR_SSL_SESSION));
         return attributes.toBuilder()
-                .set(
-                        ServedConnection.KEY,
-                        new ServedConnection(
-                                KvCaller.ofPeer(
-                                        attributes.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR),
-                                        attributes.get(Grpc.TRANSPORT_ATTR_SSL_SESSION)),
-                                this::takeSlot,
-                                limits))
+                .set(ServedConnection.KEY, new ServedConnection(peer, permit, budget))
                 .build();
     }
 
-    @Override
-    public void transportTerminated(Attributes attributes) {
-        // The attributes are null if the connection closed before it was ready.
-        ServedConnection ended = attributes == null ? null : attributes.get(ServedConnection.KEY);
-        if (ended != null && ended.isAdmitted()) {
-            slots.decrementAndGet();
-        }
-    }
-
-    /** The number of open connections that have made a call. */
+    /** The number of admitted connections. */
     int count() {
-        return slots.get();
-    }
-
-    private boolean takeSlot() {
-        boolean free = slots.incrementAndGet() <= limits.connectionsMax();
-        if (!free) {
-            slots.decrementAndGet();
-        }
-        return free;
+        return port.admitted();
     }
 }

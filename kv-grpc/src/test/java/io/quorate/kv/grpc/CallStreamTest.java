@@ -7,6 +7,7 @@ import com.google.protobuf.Message;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ClientStreamTracer;
+import io.grpc.ConnectivityState;
 import io.grpc.Context;
 import io.grpc.ForwardingClientCall;
 import io.grpc.InsecureChannelCredentials;
@@ -21,7 +22,9 @@ import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.ServerCalls;
 import io.netty.channel.DefaultEventLoop;
+import io.netty.channel.EventLoopGroup;
 import io.quorate.kv.protocol.Callbacks;
+import io.quorate.kv.protocol.ClientBudget;
 import io.quorate.kv.protocol.FrontEndContext;
 import io.quorate.kv.protocol.FrontEndLimits;
 import io.quorate.kv.protocol.KvFailure;
@@ -131,8 +134,14 @@ class CallStreamTest {
         GrpcFrontEnd made =
                 new GrpcFrontEnd(
                         new FrontEndContext("localhost:0", 100_000, service),
-                        new FrontEndLimits(
-                                10, callsMax, 1_000_000, 0, Duration.ZERO, Duration.ofNanos(LONG)));
+                        ClientBudget.of(
+                                new FrontEndLimits(
+                                        10,
+                                        callsMax,
+                                        1_000_000,
+                                        1L << 30,
+                                        Duration.ZERO,
+                                        Duration.ofNanos(LONG))));
         opened.add(made::kill);
         return made;
     }
@@ -279,6 +288,11 @@ class CallStreamTest {
 
         RefusingChannel(ManagedChannel channel) {
             super(channel);
+        }
+
+        @Override
+        public void notifyWhenStateChanged(ConnectivityState source, Runnable callback) {
+            // The connection of this test stays ready.
         }
 
         @Override
@@ -603,5 +617,35 @@ class CallStreamTest {
         stream(frontEnd, reader).sendMessage(new byte[] {10, 100, 1});
         assertThat(reader.end.join().getCode()).isEqualTo(Status.Code.INVALID_ARGUMENT);
         assertThat(ping(other, 3).join().getPayload()).isEqualTo(payload(3));
+    }
+
+    /** As a proxy does before it restarts: it sends GOAWAY, and knows nothing of our streams. */
+    @Test
+    void streamTakesNoMoreCallsAfterAGoawayAndAnswersThoseItHas() {
+        FrontEndContext context = new FrontEndContext("localhost:0", 100_000, service);
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        GrpcApi unaware =
+                new GrpcApi() {
+                    @Override
+                    public List<ServerServiceDefinition> services(EventLoopGroup eventLoops) {
+                        return new KvGrpcApi(context).services(eventLoops);
+                    }
+
+                    @Override
+                    public void endStreams() {
+                        done.join();
+                    }
+                };
+        GrpcFrontEnd frontEnd = new GrpcFrontEnd(context, context.budget(), unaware);
+        opened.add(() -> done.complete(null));
+        opened.add(frontEnd::kill);
+        GrpcConnection connection = streaming(frontEnd);
+        CompletableFuture<WriteReply> write = write(connection, LONG);
+        await(() -> service.writes.size() == 1);
+
+        new Thread(frontEnd::close).start();
+        await(() -> !connection.isStreaming());
+        service.writes.remove().complete(WriteReply.newBuilder().setVersion(5).build());
+        assertThat(write.join().getVersion()).isEqualTo(5);
     }
 }

@@ -17,6 +17,10 @@ import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.health.v1.HealthGrpc;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
+import io.quorate.api.HostPort;
+import io.quorate.kv.protocol.BufferLimit;
+import io.quorate.kv.protocol.ClientBudget;
+import io.quorate.kv.protocol.ConnectionLimit;
 import io.quorate.kv.protocol.FrontEndContext;
 import io.quorate.kv.protocol.FrontEndLimits;
 import io.quorate.kv.protocol.KvFailure;
@@ -31,6 +35,7 @@ import io.quorate.kv.v1.GetRequest;
 import io.quorate.kv.v1.Put;
 import io.quorate.kv.v1.RangeReply;
 import io.quorate.kv.v1.RangeRequest;
+import io.quorate.kv.v1.StatusRequest;
 import io.quorate.kv.v1.WriteReply;
 import io.quorate.kv.v1.WriteRequest;
 import java.io.IOException;
@@ -167,13 +172,14 @@ class GrpcFrontEndTest {
         GrpcFrontEnd made =
                 new GrpcFrontEnd(
                         new FrontEndContext("localhost:0", 100_000, service),
-                        new FrontEndLimits(
-                                connectionsMax,
-                                4_096,
-                                UNREAD_MAX,
-                                0,
-                                Duration.ZERO,
-                                Duration.ofNanos(idleNanos)));
+                        ClientBudget.of(
+                                new FrontEndLimits(
+                                        connectionsMax,
+                                        4_096,
+                                        UNREAD_MAX,
+                                        1L << 30,
+                                        Duration.ZERO,
+                                        Duration.ofNanos(idleNanos))));
         opened.add(made::kill);
         return made;
     }
@@ -330,6 +336,18 @@ class GrpcFrontEndTest {
     }
 
     @Test
+    void healthFollowsWhetherTheNodeServes() {
+        GrpcFrontEnd frontEnd = frontEnd(10, LONG_NANOS);
+        HealthGrpc.HealthBlockingStub health = HealthGrpc.newBlockingStub(channel(frontEnd));
+        HealthCheckRequest request = HealthCheckRequest.getDefaultInstance();
+
+        frontEnd.tellServing(false);
+        assertThat(health.check(request).getStatus()).isEqualTo(ServingStatus.NOT_SERVING);
+        frontEnd.tellServing(true);
+        assertThat(health.check(request).getStatus()).isEqualTo(ServingStatus.SERVING);
+    }
+
+    @Test
     void healthIsReportedForEachService() {
         GrpcFrontEnd frontEnd = frontEnd(10, LONG_NANOS);
         HealthGrpc.HealthBlockingStub health = HealthGrpc.newBlockingStub(channel(frontEnd));
@@ -393,5 +411,95 @@ class GrpcFrontEndTest {
             }
         }
         write(channel);
+    }
+
+    private GrpcFrontEnd frontEnd(BufferLimit buffers) {
+        GrpcFrontEnd made =
+                new GrpcFrontEnd(
+                        new FrontEndContext("localhost:0", 2 << 20, service),
+                        new ClientBudget(FrontEndLimits.DEFAULT, new ConnectionLimit(10), buffers));
+        opened.add(made::kill);
+        return made;
+    }
+
+    @Test
+    void socketsThatNeverSpeakCountAndTheSurplusStillTellsItsStatus() throws IOException {
+        GrpcFrontEnd frontEnd = frontEnd(2, LONG_NANOS);
+        HostPort address = HostPort.parse(frontEnd.address());
+        List<Socket> silent = new ArrayList<>();
+        try {
+            for (int i = 0; i < 19; i++) {
+                silent.add(new Socket(address.host(), address.port()));
+            }
+            silent.get(2).setSoTimeout(60_000);
+            silent.get(2).getInputStream().readAllBytes();
+            assertThat(frontEnd.openConnections()).hasValue(2);
+
+            ManagedChannel surplus = channel(frontEnd);
+            assertThat(isServed(surplus)).isFalse();
+            ClientCalls.blockingUnaryCall(
+                    surplus,
+                    GrpcMethods.of(KvMethod.STATUS),
+                    CallOptions.DEFAULT,
+                    StatusRequest.getDefaultInstance());
+        } finally {
+            for (Socket socket : silent) {
+                socket.close();
+            }
+        }
+    }
+
+    @Test
+    void requestsAndRepliesThatFindNoMemoryAreRefusedAndSmallOnesAreServed() {
+        BufferLimit buffers = new BufferLimit(4 << 20, System::nanoTime);
+        GrpcConnection client = new GrpcConnection(frontEnd(buffers).address(), KvSecurity.NONE);
+        opened.add(client::close);
+        WriteRequest large =
+                WriteRequest.newBuilder()
+                        .setPut(
+                                Put.newBuilder()
+                                        .setValue(ByteString.copyFrom(new byte[LARGE_BYTES])))
+                        .build();
+        await(
+                () ->
+                        client.call(KvMethod.WRITE, large, LONG_NANOS)
+                                .handle((reply, failure) -> client.isStreaming())
+                                .join());
+        int served = service.calls.get();
+        BufferLimit.Share otherPort = buffers.open(() -> {});
+        otherPort.add(4 << 20);
+
+        assertNoMemory(client.call(KvMethod.WRITE, large, LONG_NANOS));
+        client.call(KvMethod.WRITE, WriteRequest.getDefaultInstance(), LONG_NANOS).join();
+        assertThat(service.calls).hasValue(served + 1);
+        assertNoMemory(client.call(KvMethod.GET, GetRequest.getDefaultInstance(), LONG_NANOS));
+
+        otherPort.close();
+        client.call(KvMethod.WRITE, large, LONG_NANOS).join();
+        client.close();
+        await(() -> buffers.heldBytes() == 0);
+    }
+
+    private static void assertNoMemory(CompletableFuture<?> call) {
+        KvFailure failure = call.handle((reply, why) -> KvFailure.of(why)).join();
+        assertThat(failure).hasMessageContaining("server.buffer_bytes_max");
+        assertThat(failure.detail().getCode()).isEqualTo("OVERLOADED");
+        assertThat(failure.detail().getOutcomeUnknown()).isFalse();
+    }
+
+    @Test
+    void clientThatKeepsScarceMemoryWithoutReadingIsDisconnected() {
+        AtomicLong clock = new AtomicLong();
+        BufferLimit buffers = new BufferLimit(4 << 20, clock::get);
+        GrpcFrontEnd frontEnd = frontEnd(buffers);
+        ManagedChannel deaf = channel(frontEnd);
+        for (int i = 0; i < 3; i++) {
+            get(deaf);
+        }
+        await(() -> buffers.heldBytes() >= 3 * LARGE_BYTES);
+        clock.addAndGet(BufferLimit.STALL.toNanos() + 1);
+        buffers.evictStalled();
+        await(() -> buffers.heldBytes() == 0);
+        assertThat(frontEnd.openConnections()).hasValue(0);
     }
 }

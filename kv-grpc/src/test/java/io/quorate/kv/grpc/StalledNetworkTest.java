@@ -8,6 +8,7 @@ import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.netty.NettyChannelBuilder;
+import io.quorate.kv.protocol.ClientBudget;
 import io.quorate.kv.protocol.FrontEndContext;
 import io.quorate.kv.protocol.FrontEndLimits;
 import io.quorate.kv.protocol.KvFailure;
@@ -87,7 +88,8 @@ class StalledNetworkTest {
         Store store = new Store();
         GrpcFrontEnd frontEnd =
                 new GrpcFrontEnd(
-                        new FrontEndContext("localhost:0", 1 << 20, store), FrontEndLimits.DEFAULT);
+                        new FrontEndContext("localhost:0", 1 << 20, store),
+                        ClientBudget.of(FrontEndLimits.DEFAULT));
         try (TcpProxy proxy = TcpProxy.to(frontEnd.address())) {
             ManagedChannel channel = channelWithASmallBuffer(proxy.address());
             GrpcConnection connection = new GrpcConnection(channel, new Metadata());

@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param administers whether the calls of {@link KvMethod#administration} are served too
  * @param node access to the node, for a front end with its own commands instead of {@link
  *     KvMethod}s; a server always provides it
+ * @param budget the connections and memory that this front end shares with the others of its node
  */
 public record FrontEndContext(
         String address,
@@ -23,7 +24,8 @@ public record FrontEndContext(
         int messageBytesMax,
         KvAdmission admission,
         boolean administers,
-        Optional<KvNode> node) {
+        Optional<KvNode> node,
+        ClientBudget budget) {
 
     /** Whether clients must present a certificate. */
     public enum ClientCertificates {
@@ -31,6 +33,26 @@ public record FrontEndContext(
         REQUIRED,
         /** Clients may connect without a certificate; an untrusted one is still refused. */
         OPTIONAL
+    }
+
+    /** Creates a context with a budget of its own, and the default limits. */
+    public FrontEndContext(
+            String address,
+            Optional<KvTls> tls,
+            ClientCertificates certificates,
+            int messageBytesMax,
+            KvAdmission admission,
+            boolean administers,
+            Optional<KvNode> node) {
+        this(
+                address,
+                tls,
+                certificates,
+                messageBytesMax,
+                admission,
+                administers,
+                node,
+                ClientBudget.of(FrontEndLimits.DEFAULT));
     }
 
     /** Creates a context without a {@link KvNode}. */

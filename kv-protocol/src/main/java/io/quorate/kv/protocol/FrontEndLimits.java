@@ -10,8 +10,7 @@ import java.time.Duration;
  * @param connectionsMax the number of connections of one front end
  * @param callsMax the number of calls in flight on one connection
  * @param unreadBytesMax the bytes of replies that one client may leave unread
- * @param bufferedBytesMax the bytes that a front end with its own decoder may buffer for all its
- *     connections together
+ * @param bufferedBytesMax the bytes of requests and replies that all connections may hold together
  * @param requestTimeout how long a partly received request may take to arrive completely
  * @param idleTimeout how long a connection may stay open without a call
  */
@@ -23,7 +22,7 @@ public record FrontEndLimits(
         Duration requestTimeout,
         Duration idleTimeout) {
 
-    /** The limits of every node. */
+    /** The limits of a node with enough memory and files; a smaller one has lower limits. */
     public static final FrontEndLimits DEFAULT =
             new FrontEndLimits(
                     10_000,

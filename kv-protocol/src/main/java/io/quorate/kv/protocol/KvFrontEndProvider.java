@@ -15,8 +15,9 @@ import java.util.ServiceLoader;
  * <p>A front end decodes requests and encodes replies. The rest is shared:
  *
  * <ul>
- *   <li><b>Limits.</b> {@link FrontEndLimits#DEFAULT} limits connections, calls in flight, unread
- *       replies and buffers. {@link FrontEndContext#messageBytesMax} limits a request.
+ *   <li><b>Limits.</b> Count each connection and its buffers in the {@link FrontEndContext#budget},
+ *       and refuse the surplus with an {@link Overload}. {@link FrontEndContext#messageBytesMax}
+ *       limits a request.
  *   <li><b>TLS.</b> {@link KvTls#serverEngines} creates the engine of each connection, and {@link
  *       KvCaller#ofPeer} identifies the client from its address and its TLS session.
  *   <li><b>Authorization.</b> Get the service for each call from {@link KvAdmission}. A front end

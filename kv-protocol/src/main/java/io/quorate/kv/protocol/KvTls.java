@@ -1,29 +1,25 @@
 package io.quorate.kv.protocol;
 
+import io.quorate.api.CertificateValidity;
 import io.quorate.api.HostPort;
 import io.quorate.api.PemFiles;
+import io.quorate.api.support.Reloadable;
 import io.quorate.kv.protocol.FrontEndContext.ClientCertificates;
-import java.io.IOException;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.PrivateKey;
-import java.security.cert.Certificate;
-import java.security.cert.X509Certificate;
-import java.util.List;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
 
 /**
  * The files for TLS between clients and nodes, and the one place that builds TLS contexts from
  * them. The files are in PEM or DER format, and are read when a front end or a client is created.
+ * If they change, later connections use the new ones: see {@link #contents}.
  *
  * <p>A node has a certificate that names its host. If it also has authorities to trust, clients
  * need certificates signed by them; otherwise it accepts any client. A client trusts the given
@@ -32,10 +28,14 @@ import javax.net.ssl.TrustManagerFactory;
  * @param certificate this side's certificate, followed by its intermediate authorities
  * @param key its private key, without a password
  * @param trust the authorities that sign the other side's certificates
+ * @param source supplies the content of the files in place of reading them; empty to read them
  */
-public record KvTls(Optional<Path> certificate, Optional<Path> key, Optional<Path> trust) {
+public record KvTls(
+        Optional<Path> certificate,
+        Optional<Path> key,
+        Optional<Path> trust,
+        Optional<Supplier<LoadedTls>> source) {
 
-    private static final char[] NO_PASSWORD = {};
     private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
 
     /**
@@ -51,9 +51,63 @@ public record KvTls(Optional<Path> certificate, Optional<Path> key, Optional<Pat
         }
     }
 
+    /** TLS from these files. */
+    public KvTls(Optional<Path> certificate, Optional<Path> key, Optional<Path> trust) {
+        this(certificate, key, trust, Optional.empty());
+    }
+
     /** TLS for a client that trusts these authorities and presents no certificate. */
     public static KvTls trusting(Path authorities) {
         return new KvTls(Optional.empty(), Optional.empty(), Optional.of(authorities));
+    }
+
+    /** Returns a copy that takes the content of its files from {@code loaded}. */
+    public KvTls from(Supplier<LoadedTls> loaded) {
+        return new KvTls(certificate, key, trust, Optional.of(loaded));
+    }
+
+    /**
+     * Reads the files, for a caller that reloads them. A new certificate is taken only if it is
+     * valid.
+     *
+     * @throws IllegalArgumentException if a file cannot be used; the message names it
+     */
+    public Reloadable<LoadedTls> load() {
+        return new Reloadable<>(
+                Stream.of(certificate, key, trust).flatMap(Optional::stream).toList(),
+                () -> new LoadedTls(this),
+                previous -> loadIfValid());
+    }
+
+    private LoadedTls loadIfValid() {
+        LoadedTls loaded = new LoadedTls(this);
+        loaded.own()
+                .ifPresent(
+                        own ->
+                                CertificateValidity.requireValid(
+                                        certificate.orElseThrow(), own, Instant.now()));
+        return loaded;
+    }
+
+    /**
+     * Supplies the content for each new connection: that of the {@link #source}, or else that which
+     * the files have by then. While they cannot be used, it is their previous content.
+     *
+     * @throws IllegalArgumentException if a file cannot be used now; the message names it
+     */
+    public Supplier<LoadedTls> contents() {
+        if (source.isPresent()) {
+            return source.get();
+        }
+        Reloadable<LoadedTls> files = load();
+        return () -> {
+            files.reload();
+            return files.get();
+        };
+    }
+
+    private LoadedTls current() {
+        return source.map(Supplier::get).orElseGet(() -> new LoadedTls(this));
     }
 
     /**
@@ -62,7 +116,9 @@ public record KvTls(Optional<Path> certificate, Optional<Path> key, Optional<Pat
      * @throws IllegalArgumentException if the file cannot be used; the message names it
      */
     public Optional<CertificateNames> names() {
-        return certificate.map(file -> CertificateNames.of(PemFiles.certificates(file).get(0)));
+        return source.map(loaded -> loaded.get().own())
+                .orElseGet(() -> certificate.map(file -> PemFiles.certificates(file).get(0)))
+                .map(CertificateNames::of);
     }
 
     /**
@@ -71,21 +127,7 @@ public record KvTls(Optional<Path> certificate, Optional<Path> key, Optional<Pat
      * @throws IllegalArgumentException if a file cannot be used; the message names it
      */
     public KeyManager[] keyManagers() {
-        if (certificate.isEmpty() || key.isEmpty()) {
-            return new KeyManager[0];
-        }
-        List<X509Certificate> chain = PemFiles.certificates(certificate.get());
-        PrivateKey secret = PemFiles.key(key.get(), chain.get(0), certificate.get());
-        try {
-            KeyStore store = empty();
-            store.setKeyEntry("own", secret, NO_PASSWORD, chain.toArray(new Certificate[0]));
-            KeyManagerFactory factory =
-                    KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-            factory.init(store, NO_PASSWORD);
-            return factory.getKeyManagers();
-        } catch (GeneralSecurityException | IOException e) {
-            throw setupFailed(e);
-        }
+        return certificate.isEmpty() ? new KeyManager[0] : current().keyManagers();
     }
 
     /**
@@ -94,22 +136,9 @@ public record KvTls(Optional<Path> certificate, Optional<Path> key, Optional<Pat
      * @throws IllegalArgumentException if the file cannot be used; the message names it
      */
     public TrustManager[] trustManagers() {
-        try {
-            TrustManagerFactory factory =
-                    TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            if (trust.isEmpty()) {
-                factory.init((KeyStore) null);
-                return factory.getTrustManagers();
-            }
-            KeyStore store = empty();
-            for (Certificate authority : PemFiles.certificates(trust.get())) {
-                store.setCertificateEntry("authority-" + store.size(), authority);
-            }
-            factory.init(store);
-            return factory.getTrustManagers();
-        } catch (GeneralSecurityException | IOException e) {
-            throw setupFailed(e);
-        }
+        return new KvTls(Optional.empty(), Optional.empty(), trust, source)
+                .current()
+                .trustManagers();
     }
 
     /**
@@ -120,13 +149,7 @@ public record KvTls(Optional<Path> certificate, Optional<Path> key, Optional<Pat
      * @throws IllegalArgumentException if a file cannot be used; the message names it
      */
     public SSLContext sslContext() {
-        try {
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(keyManagers(), trustManagers(), null);
-            return context;
-        } catch (GeneralSecurityException e) {
-            throw setupFailed(e);
-        }
+        return new ReloadingContext(contents());
     }
 
     /**
@@ -167,15 +190,5 @@ public record KvTls(Optional<Path> certificate, Optional<Path> key, Optional<Pat
             engine.setSSLParameters(parameters);
             return engine;
         };
-    }
-
-    private static IllegalArgumentException setupFailed(Exception why) {
-        return new IllegalArgumentException("TLS cannot be set up: " + why, why);
-    }
-
-    private static KeyStore empty() throws GeneralSecurityException, IOException {
-        KeyStore store = KeyStore.getInstance("PKCS12");
-        store.load(null, null);
-        return store;
     }
 }

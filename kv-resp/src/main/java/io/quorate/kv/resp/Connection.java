@@ -11,6 +11,9 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.DuplexChannel;
 import io.quorate.api.Bytes;
+import io.quorate.kv.protocol.BufferLimit;
+import io.quorate.kv.protocol.ClientBudget;
+import io.quorate.kv.protocol.Overload;
 import io.quorate.kv.resp.batch.Batchers;
 import io.quorate.kv.resp.batch.Pipeline;
 import io.quorate.kv.resp.command.Client;
@@ -34,6 +37,11 @@ final class Connection extends ChannelInboundHandlerAdapter implements Pipeline.
     /** The minimum memory that a queued write is charged, however short it is. */
     private static final int WRITE_BYTES_MIN = 256;
 
+    /**
+     * The unread replies that hold a client back before it authenticates, or if memory is short.
+     */
+    private static final int FEW_UNREAD_BYTES = 64 << 10;
+
     enum Event {
         /** Fired every second, to enforce the timeouts. */
         CHECK_IDLE,
@@ -43,35 +51,43 @@ final class Connection extends ChannelInboundHandlerAdapter implements Pipeline.
 
     private final Client client;
     private final Channel channel;
-    private final BufferLimits buffers;
+    private final long unreadBytesMax;
+    private final BufferLimit.Share memory;
     private final RequestReader input;
     private final Pipeline pipeline;
     private long unreadBytes;
     private long countedBytes;
+
+    /** Whether requests wait until the client has read more replies. */
+    private boolean heldBack;
+
     private boolean inputEnded;
     private boolean ended;
 
-    private Connection(Client client, Batchers batchers, BufferLimits buffers) {
+    private Connection(Client client, Batchers batchers, ClientBudget budget) {
         this.client = client;
         this.channel = client.channel();
-        this.buffers = buffers;
-        this.input = new RequestReader(client);
+        this.unreadBytesMax = budget.limits().unreadBytesMax();
+        this.memory = budget.buffers().open(() -> channel.eventLoop().execute(this::evictIfIdle));
+        this.input = new RequestReader(client, memory);
         this.pipeline = new Pipeline(batchers, this);
     }
 
     /** Serves a new connection, unless there are too many. */
-    static void serve(Channel channel, Server server, Batchers batchers, BufferLimits buffers) {
+    static void serve(Channel channel, Server server, Batchers batchers, ClientBudget budget) {
         server.admit(channel)
                 .ifPresentOrElse(
                         client ->
                                 channel.pipeline()
-                                        .addLast(new Connection(client, batchers, buffers)),
-                        () ->
-                                channel.writeAndFlush(
-                                                Unpooled.copiedBuffer(
-                                                        "-ERR max number of clients reached\r\n",
-                                                        ISO_8859_1))
-                                        .addListener(ChannelFutureListener.CLOSE));
+                                        .addLast(new Connection(client, batchers, budget)),
+                        () -> refuse(channel));
+    }
+
+    /** Tells the client that there are too many connections, and closes this one. */
+    static void refuse(Channel channel) {
+        channel.writeAndFlush(
+                        Unpooled.copiedBuffer("-ERR max number of clients reached\r\n", ISO_8859_1))
+                .addListener(ChannelFutureListener.CLOSE);
     }
 
     @Override
@@ -85,35 +101,54 @@ final class Connection extends ChannelInboundHandlerAdapter implements Pipeline.
 
     @Override
     public void advance() {
+        long unreadBefore = unreadBytes;
         do {
-            if (!isBackedUp()) {
+            countMemory();
+            if (!holdsBack()) {
                 input.fill(pipeline);
             }
         } while (!ended && sendReplies());
         if (ended) {
             return;
         }
-        if (!countMemory() && client.isEvictable()) {
-            LOG.warn(
-                    "closing the RESP connection of {}: all connections hold more than {} bytes;"
-                            + " send less at once, and read the replies",
-                    channel.remoteAddress(),
-                    buffers.totalBytesMax());
-            close();
+        countMemory();
+        if (unreadBytes > unreadBefore && memory.isFarOverLimit() && client.isEvictable()) {
+            evict();
         } else if (pipeline.isEmpty()
                 && (client.isQuitting() || (inputEnded && input.isExhausted()))) {
             abandon();
         } else {
-            if (!isBackedUp()) {
+            if (!heldBack) {
                 pipeline.schedule();
             }
             channel.config().setAutoRead(input.wantsMore());
         }
     }
 
-    private boolean isBackedUp() {
-        return unreadBytes
-                >= (input.wasAuthenticated() ? buffers.unreadBytesMax() : BufferLimits.SMALL_BYTES);
+    /** Decides whether the requests must wait for the client to read its replies. */
+    private boolean holdsBack() {
+        heldBack =
+                unreadBytes
+                        >= (input.wasAuthenticated() && !memory.isOverLimit()
+                                ? unreadBytesMax
+                                : Math.min(unreadBytesMax, FEW_UNREAD_BYTES));
+        return heldBack;
+    }
+
+    /** Closes a stalled connection, unless it is waiting for the node. */
+    private void evictIfIdle() {
+        if (channel.isOpen() && client.isEvictable() && (unreadBytes > 0 || pipeline.isEmpty())) {
+            evict();
+        }
+    }
+
+    private void evict() {
+        LOG.warn(
+                "closing the RESP connection of {}, which holds {} bytes: {}",
+                channel.remoteAddress(),
+                countedBytes,
+                Overload.MEMORY.detail().getMessage());
+        close();
     }
 
     /** Sends all replies that are ready in one write, and returns whether there were any. */
@@ -122,9 +157,18 @@ final class Connection extends ChannelInboundHandlerAdapter implements Pipeline.
         if (reply == null) {
             return false;
         }
-        ByteBuf out = channel.alloc().ioBuffer(Math.max(WRITE_BYTES_MIN, reply.size()));
-        for (; reply != null; reply = pipeline.nextReply()) {
-            out.writeBytes(reply.toByteArray());
+        ByteBuf out = Unpooled.EMPTY_BUFFER;
+        try {
+            out = channel.alloc().ioBuffer(Math.max(WRITE_BYTES_MIN, reply.size()));
+            for (; reply != null; reply = pipeline.nextReply()) {
+                out.writeBytes(reply.toByteArray());
+            }
+        } catch (OutOfMemoryError e) {
+            // The caller may be a batch, which must go on to serve its other connections.
+            out.release();
+            LOG.error("closing the RESP connection of {}", channel.remoteAddress(), e);
+            close();
+            return false;
         }
         int size = Math.max(WRITE_BYTES_MIN, out.readableBytes());
         unreadBytes += size;
@@ -133,7 +177,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Pipeline.
     }
 
     private void sent(int size) {
-        boolean waited = isBackedUp();
+        boolean waited = heldBack;
         unreadBytes -= size;
         if (waited || ended || unreadBytes > 0) {
             client.markActive();
@@ -141,7 +185,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Pipeline.
         if (heldBytes() < countedBytes) {
             countMemory();
         }
-        if (waited && !isBackedUp()) {
+        if (waited && !holdsBack()) {
             channel.eventLoop().execute(this::advance);
         }
     }
@@ -151,10 +195,12 @@ final class Connection extends ChannelInboundHandlerAdapter implements Pipeline.
                 + (ended ? 0 : input.heldBytes() + pipeline.bytes() + client.heldBytes());
     }
 
-    private boolean countMemory() {
-        long before = countedBytes;
-        countedBytes = heldBytes();
-        return buffers.resize(before, countedBytes);
+    private void countMemory() {
+        long held = heldBytes();
+        if (held != countedBytes) {
+            memory.add(held - countedBytes);
+            countedBytes = held;
+        }
     }
 
     /**
@@ -223,6 +269,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Pipeline.
     @Override
     public void channelInactive(ChannelHandlerContext context) {
         end();
+        memory.close();
     }
 
     @Override

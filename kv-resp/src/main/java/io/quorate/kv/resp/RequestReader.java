@@ -3,6 +3,8 @@ package io.quorate.kv.resp;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.ByteToMessageDecoder;
+import io.quorate.kv.protocol.BufferLimit;
+import io.quorate.kv.protocol.Overload;
 import io.quorate.kv.resp.batch.Job;
 import io.quorate.kv.resp.batch.Pipeline;
 import io.quorate.kv.resp.command.Client;
@@ -10,6 +12,7 @@ import io.quorate.kv.resp.wire.ProtocolException;
 import io.quorate.kv.resp.wire.Request;
 import io.quorate.kv.resp.wire.RequestDecoder;
 import io.quorate.kv.resp.wire.RespError;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Buffers the bytes that a client has sent, and decodes them into {@link Job}s. */
@@ -18,13 +21,27 @@ final class RequestReader {
     /** The approximate object overhead of one part of a request. */
     private static final int PART_BYTES = 48;
 
+    /** How far input is read ahead of a full pipeline. */
+    private static final int AHEAD_BYTES_MAX = 64 << 10;
+
+    /**
+     * These are never refused for lack of memory: they free it, or change the meaning of the
+     * requests that are pipelined behind them.
+     */
+    private static final Set<String> CONTROL =
+            Set.of(
+                    "multi", "exec", "discard", "unwatch", "reset", "quit", "select", "auth",
+                    "hello");
+
     private final Client client;
+    private final BufferLimit.Share memory;
     private final RequestDecoder decoder;
     private ByteBuf bytes = Unpooled.EMPTY_BUFFER;
     private boolean exhausted = true;
     private boolean authenticated;
 
-    RequestReader(Client client) {
+    RequestReader(Client client, BufferLimit.Share memory) {
+        this.memory = memory;
         this.client = client;
         this.decoder = new RequestDecoder(client.server().node().limits().commandBytesMax());
     }
@@ -47,7 +64,7 @@ final class RequestReader {
     }
 
     boolean wantsMore() {
-        return exhausted || bytes.readableBytes() < BufferLimits.SMALL_BYTES;
+        return exhausted || bytes.readableBytes() < (memory.isOverLimit() ? 1 : AHEAD_BYTES_MAX);
     }
 
     long heldBytes() {
@@ -56,15 +73,21 @@ final class RequestReader {
                 + (long) PART_BYTES * decoder.heldParts();
     }
 
-    /** Decodes requests and adds their jobs to the pipeline, until it is full. */
+    /**
+     * Decodes requests and adds their jobs to the pipeline, until it is full. While the node is out
+     * of memory, one job fills it.
+     */
     void fill(Pipeline pipeline) {
         if (exhausted) {
             return;
         }
         client.beginRequests();
         int count = 0;
-        while (!exhausted && !client.isQuitting() && pipeline.hasCapacity()) {
-            Job job = next();
+        boolean lacksMemory = memory.isOverLimit();
+        while (!exhausted
+                && !client.isQuitting()
+                && (lacksMemory ? pipeline.isEmpty() : pipeline.hasCapacity())) {
+            Job job = next(lacksMemory);
             if (job != null) {
                 pipeline.add(job);
                 count++;
@@ -79,17 +102,47 @@ final class RequestReader {
         }
     }
 
-    private @Nullable Job next() {
+    private @Nullable Job next(boolean lacksMemory) {
         try {
             authenticated = client.isAuthenticated();
             Request request = decoder.next(bytes, authenticated);
-            return request == null ? null : client.handle(request);
+            return lacksMemory
+                    ? handleWithoutMemory(request)
+                    : request == null ? null : client.handle(request);
         } catch (RespError e) {
             return decoder.skippedWatch() ? client.refuseWatch(e) : client.refuse(e);
         } catch (ProtocolException e) {
             client.quit();
             return Job.answered(e.reply());
         }
+    }
+
+    /**
+     * Refuses a request that would keep memory: a large one, or a part of a transaction.
+     *
+     * @param request null if it is incomplete
+     */
+    private @Nullable Job handleWithoutMemory(@Nullable Request request) {
+        boolean isLarge = decoder.requestBytes() >= BufferLimit.CALL_BYTES;
+        if (request == null) {
+            if (isLarge && decoder.isBuffering()) {
+                decoder.refuse(outOfMemory());
+                return next(false);
+            }
+            return null;
+        }
+        String command = request.word(0);
+        if (CONTROL.contains(command) || (!isLarge && client.heldBytes() == 0)) {
+            return client.handle(request);
+        }
+        return command.equals("watch")
+                ? client.refuseWatch(outOfMemory())
+                : client.refuse(outOfMemory());
+    }
+
+    private RespError outOfMemory() {
+        memory.countRefusal();
+        return new RespError("OOM " + Overload.MEMORY.detail().getMessage());
     }
 
     void release() {

@@ -44,7 +44,7 @@ final class RespFrontEnd implements KvFrontEnd {
     private final FrontEndContext context;
     private final Server server;
     private final Optional<Supplier<SSLEngine>> tls;
-    private final BufferLimits buffers = new BufferLimits(FrontEndLimits.DEFAULT);
+
     private final Map<EventExecutor, Batchers> batchers = new ConcurrentHashMap<>();
     private final EventLoopGroup threads;
     private final Channel listener;
@@ -52,7 +52,7 @@ final class RespFrontEnd implements KvFrontEnd {
 
     RespFrontEnd(FrontEndContext context, KvNode node) {
         this.context = context;
-        this.server = new Server(node);
+        this.server = new Server(node, context.budget().limits().connectionsMax());
         this.tls = context.tls().map(files -> files.serverEngines(context.certificates()));
         this.threads =
                 new MultiThreadIoEventLoopGroup(
@@ -84,6 +84,7 @@ final class RespFrontEnd implements KvFrontEnd {
                     .childOption(ChannelOption.TCP_NODELAY, true)
                     .childOption(ChannelOption.SO_KEEPALIVE, true)
                     .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
+                    .handler(new AcceptedConnections(context.budget().addPort()))
                     .childHandler(new Acceptor())
                     .bind(new InetSocketAddress(context.host(), context.port()))
                     .syncUninterruptibly()
@@ -99,12 +100,16 @@ final class RespFrontEnd implements KvFrontEnd {
         @Override
         protected void initChannel(Channel channel) {
             tls.ifPresent(engines -> channel.pipeline().addLast(new SslHandler(engines.get())));
+            if (!AcceptedConnections.permit(channel).admit()) {
+                Connection.refuse(channel);
+                return;
+            }
             Connection.serve(
                     channel,
                     server,
                     batchers.computeIfAbsent(
                             channel.eventLoop(), loop -> new Batchers(server.node(), loop)),
-                    buffers);
+                    context.budget());
         }
     }
 

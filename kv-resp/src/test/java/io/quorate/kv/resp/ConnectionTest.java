@@ -3,6 +3,7 @@ package io.quorate.kv.resp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.quorate.kv.protocol.BufferLimit;
 import io.quorate.kv.protocol.KvRole;
 import java.util.List;
 import java.util.Map;
@@ -91,7 +92,7 @@ class ConnectionTest {
         assertThat(client.channel.config().isAutoRead()).isFalse();
         assertThat(client.replies()).endsWith(":9999 :10000");
         assertThat(client.channel.config().isAutoRead()).isTrue();
-        assertThat(frontEnd.buffers.total()).hasValue(0);
+        assertThat(frontEnd.buffers.heldBytes()).isZero();
     }
 
     @Test
@@ -116,15 +117,60 @@ class ConnectionTest {
     }
 
     @Test
-    void closesTheConnectionThatOutgrowsTheSharedMemory() {
-        List<TestFrontEnd.Peer> peers = Stream.generate(frontEnd::connect).limit(6).toList();
-        peers.forEach(peer -> peer.ask("multi", set(1 << 20)));
-        assertThat(peers)
-                .map(peer -> peer.channel.isOpen())
-                .containsExactly(true, true, true, true, true, false);
-        client.ask("client no-evict on", "multi", set(1 << 20));
+    void refusesWhatOutgrowsTheSharedMemory() {
+        List<TestFrontEnd.Peer> peers = Stream.generate(frontEnd::connect).limit(5).toList();
+        peers.forEach(peer -> assertThat(peer.ask("multi", set(1 << 20))).isEqualTo("+OK +QUEUED"));
+        assertThat(client.ask("multi", "incr n", set(1 << 20), "exec"))
+                .contains("-OOM ", "server.buffer_bytes_max", "-EXECABORT");
+        assertThat(peers.get(0).ask("exec")).isEqualTo("*1 +OK");
         assertThat(other.ask("incr n", "client kill type normal")).isEqualTo(":1 :6");
-        assertThat(frontEnd.buffers.total()).hasValue(0);
+        assertThat(frontEnd.buffers.heldBytes()).isZero();
+    }
+
+    @Test
+    void skipsARequestWhenMemoryRunsOutWhileItArrives() {
+        BufferLimit.Share otherPort = frontEnd.buffers.open(() -> {});
+        String request = set(900_000) + "\r\n";
+        client.sendPart(request.substring(0, 300_000));
+        otherPort.add(6 << 20);
+        client.sendPart(request.substring(300_000, 600_000));
+        assertThat(frontEnd.buffers.heldBytes()).isEqualTo(6 << 20);
+        assertThat(other.ask("incr n")).isEqualTo(":1");
+        client.sendPart(request.substring(600_000));
+        assertThat(client.ask("get k")).startsWith("-OOM ").endsWith(" $-1");
+        otherPort.close();
+        assertThat(client.ask(set(900_000))).isEqualTo("+OK");
+    }
+
+    @Test
+    void aWatchThatFindsNoMemoryAbortsItsTransaction() {
+        BufferLimit.Share otherPort = frontEnd.buffers.open(() -> {});
+        otherPort.add(6 << 20);
+        assertThat(client.ask("watch" + " key".repeat(10_000))).startsWith("-OOM ");
+        otherPort.close();
+        assertThat(client.ask("multi", "incr n", "exec")).contains("-EXECABORT");
+    }
+
+    @Test
+    void closesAClientThatLeavesRepliesUnreadFarBeyondTheSharedMemory() {
+        client.ask(set(1 << 20));
+        frontEnd.buffers.open(() -> {}).add(7 << 20);
+        assertThat(other.ask("get k")).hasSizeGreaterThan(1 << 20);
+        client.reads = false;
+        client.ask("get k");
+        assertThat(client.channel.isOpen()).isFalse();
+    }
+
+    @Test
+    void closesStalledClientsWhenMemoryIsShortUnlessTheyOptOut() {
+        List<TestFrontEnd.Peer> peers = Stream.generate(frontEnd::connect).limit(3).toList();
+        client.ask("client no-evict on", "multi", set(1 << 20));
+        peers.forEach(peer -> peer.ask("multi", set(1 << 20)));
+        frontEnd.passSeconds(16);
+        frontEnd.buffers.evictStalled();
+        Stream.concat(peers.stream(), Stream.of(client, other)).forEach(TestFrontEnd.Peer::replies);
+        assertThat(peers).noneMatch(peer -> peer.channel.isOpen());
+        assertThat(List.of(client, other)).allMatch(peer -> peer.channel.isOpen());
     }
 
     @Test

@@ -8,17 +8,26 @@ import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.quorate.kv.protocol.BufferLimit;
+import io.quorate.kv.protocol.ClientBudget;
+import io.quorate.kv.protocol.ConnectionLimit;
+import io.quorate.kv.protocol.FrontEndLimits;
 import io.quorate.kv.resp.batch.Batchers;
 import io.quorate.kv.resp.command.Server;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 
 /** Connections of one event loop, without sockets and in virtual time. */
 final class TestFrontEnd {
 
     final FakeNode node = new FakeNode();
-    final BufferLimits buffers = new BufferLimits(2 << 20, 6 << 20, new AtomicLong());
     private final EmbeddedChannel loop = new EmbeddedChannel();
+    final BufferLimit buffers = new BufferLimit(6 << 20, loop.eventLoop().ticker()::nanoTime);
+    private final ClientBudget budget =
+            new ClientBudget(
+                    new FrontEndLimits(100, 100, 2 << 20, 6 << 20, Duration.ZERO, Duration.ZERO),
+                    new ConnectionLimit(100),
+                    buffers);
     private final Server server = new Server(node);
     private final Batchers batchers = new Batchers(node, loop.eventLoop());
 
@@ -32,7 +41,7 @@ final class TestFrontEnd {
         // Replies that a test leaves unread are no leak.
         peer.channel.config().setAllocator(new UnpooledByteBufAllocator(false, true));
         peer.channel.pipeline().addLast(peer);
-        Connection.serve(peer.channel, server, batchers, buffers);
+        Connection.serve(peer.channel, server, batchers, budget);
         return peer;
     }
 
@@ -53,8 +62,11 @@ final class TestFrontEnd {
         boolean reads = true;
 
         Peer send(String... lines) {
-            channel.writeInbound(
-                    Unpooled.copiedBuffer(String.join("\r\n", lines) + "\r\n", ISO_8859_1));
+            return sendPart(String.join("\r\n", lines) + "\r\n");
+        }
+
+        Peer sendPart(String bytes) {
+            channel.writeInbound(Unpooled.copiedBuffer(bytes, ISO_8859_1));
             return this;
         }
 

@@ -3,6 +3,7 @@ package io.quorate.kv.thrift;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
 import org.apache.thrift.transport.TMemoryBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,7 @@ final class FrameBatch {
 
     private final Channel channel;
     private @Nullable ByteBuf gathered;
+    private @Nullable ChannelFuture lastWrite;
 
     FrameBatch(Channel channel) {
         this.channel = channel;
@@ -26,7 +28,7 @@ final class FrameBatch {
         if (frame.length() > SMALL_BYTES) {
             writeGathered();
             channel.write(Unpooled.buffer(LENGTH_BYTES).writeInt(frame.length()));
-            channel.write(Unpooled.wrappedBuffer(frame.getArray(), 0, frame.length()));
+            lastWrite = channel.write(Unpooled.wrappedBuffer(frame.getArray(), 0, frame.length()));
             return;
         }
         int bytes = LENGTH_BYTES + frame.length();
@@ -43,7 +45,7 @@ final class FrameBatch {
 
     private void writeGathered() {
         if (gathered != null) {
-            channel.write(gathered);
+            lastWrite = channel.write(gathered);
             gathered = null;
         }
     }
@@ -51,5 +53,14 @@ final class FrameBatch {
     void flush() {
         writeGathered();
         channel.flush();
+    }
+
+    /** Runs an action once all frames have left the process, or failed. Call it after the flush. */
+    void whenWritten(Runnable action) {
+        if (lastWrite == null) {
+            action.run();
+        } else {
+            lastWrite.addListener(written -> action.run());
+        }
     }
 }

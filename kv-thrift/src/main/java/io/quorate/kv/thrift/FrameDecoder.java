@@ -8,7 +8,7 @@ import io.quorate.api.Burst;
 import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,14 +16,14 @@ import org.jspecify.annotations.Nullable;
  * integer. An invalid length is refused before anything else is read, and memory is allocated only
  * for bytes that have arrived.
  *
- * <p>If a frame exceeds the limit but can be skipped, only its beginning is passed on, as a {@link
- * LargeFrame}.
+ * <p>If a frame exceeds the limit or the free memory but can be skipped, only its beginning is
+ * passed on, as a {@link LargeFrame}.
  */
 final class FrameDecoder extends ByteToMessageDecoder {
 
     private static final int HEADER_BYTES = 4;
 
-    /** The beginning of a frame that is too large. */
+    /** The beginning of a frame that is skipped: for lack of memory, unless it is too large. */
     static final class LargeFrame {
 
         /** The first bytes, which are enough to identify the call. */
@@ -49,12 +49,10 @@ final class FrameDecoder extends ByteToMessageDecoder {
 
     private final int bytesMax;
     private final int skippedBytesMax;
-    private final long partialBytesMax;
+
     private final long frameTimeoutNanos;
 
-    /** Bytes of incomplete frames, of all connections. */
-    private final AtomicLong partialBytes;
-
+    private final LongPredicate memory;
     private long ownPartialBytes;
     private @Nullable Future<?> deadline;
 
@@ -62,9 +60,8 @@ final class FrameDecoder extends ByteToMessageDecoder {
     private int skipped;
 
     /** Creates a decoder that treats every oversized frame as an error. */
-    FrameDecoder(
-            int bytesMax, AtomicLong partialBytes, long partialBytesMax, long frameTimeoutNanos) {
-        this(bytesMax, 0, partialBytes, partialBytesMax, frameTimeoutNanos);
+    FrameDecoder(int bytesMax, LongPredicate memory, long frameTimeoutNanos) {
+        this(bytesMax, 0, memory, frameTimeoutNanos);
     }
 
     /**
@@ -73,21 +70,13 @@ final class FrameDecoder extends ByteToMessageDecoder {
      * @param bytesMax the largest frame
      * @param skippedBytesMax the largest oversized frame that is skipped; a larger one closes the
      *     connection
-     * @param partialBytes the bytes of incomplete frames, summed over all decoders that share this
-     *     counter
-     * @param partialBytesMax the limit of that sum
+     * @param memory counts a change in the bytes of an incomplete frame, or refuses it
      * @param frameTimeoutNanos how long a frame may take to arrive
      */
-    FrameDecoder(
-            int bytesMax,
-            int skippedBytesMax,
-            AtomicLong partialBytes,
-            long partialBytesMax,
-            long frameTimeoutNanos) {
+    FrameDecoder(int bytesMax, int skippedBytesMax, LongPredicate memory, long frameTimeoutNanos) {
         this.bytesMax = bytesMax;
         this.skippedBytesMax = skippedBytesMax;
-        this.partialBytes = partialBytes;
-        this.partialBytesMax = partialBytesMax;
+        this.memory = memory;
         this.frameTimeoutNanos = frameTimeoutNanos;
     }
 
@@ -137,7 +126,7 @@ final class FrameDecoder extends ByteToMessageDecoder {
                 return;
             }
         }
-        countPartial(context, in.readableBytes());
+        countPartial(context, in, out);
     }
 
     private void takeHead(ChannelHandlerContext context, ByteBuf in, int length, List<Object> out) {
@@ -172,19 +161,23 @@ final class FrameDecoder extends ByteToMessageDecoder {
         }
     }
 
-    private void countPartial(ChannelHandlerContext context, int bytes) {
-        long all = partialBytes.addAndGet(bytes - ownPartialBytes);
-        ownPartialBytes = bytes;
-        if (all > partialBytesMax) {
-            throw new DecoderException("too many frames that are not complete");
+    private void countPartial(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
+        int bytes = in.readableBytes();
+        if (!memory.test(bytes - ownPartialBytes)) {
+            if (bytes < HEADER_BYTES + HEAD_BYTES) {
+                throw new DecoderException("too many frames that are not complete");
+            }
+            takeHead(context, in, in.getInt(in.readerIndex()), out);
+            return;
         }
+        ownPartialBytes = bytes;
         if (bytes > 0) {
             closeAfter(context, frameTimeoutNanos);
         }
     }
 
     private void releasePartial() {
-        partialBytes.addAndGet(-ownPartialBytes);
+        memory.test(-ownPartialBytes);
         ownPartialBytes = 0;
         if (deadline != null) {
             deadline.cancel(false);

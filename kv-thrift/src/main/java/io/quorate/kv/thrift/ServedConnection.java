@@ -8,6 +8,7 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.quorate.kv.KvError;
 import io.quorate.kv.KvErrorCode;
+import io.quorate.kv.protocol.BufferLimit;
 import io.quorate.kv.protocol.FrontEndLimits;
 import io.quorate.kv.protocol.KvAdmission;
 import io.quorate.kv.protocol.KvCaller;
@@ -15,6 +16,7 @@ import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvService;
 import io.quorate.kv.protocol.KvToken;
+import io.quorate.kv.protocol.Overload;
 import io.quorate.kv.protocol.ReplyQueue;
 import io.quorate.kv.protocol.SharedTimer;
 import io.quorate.kv.v1.ErrorDetail;
@@ -25,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import org.apache.thrift.TApplicationException;
 import org.apache.thrift.TException;
 import org.apache.thrift.protocol.TMessage;
@@ -46,6 +49,8 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
     private final Channel channel;
     private final KvAdmission admission;
     private final FrontEndLimits limits;
+    private final BooleanSupplier admitted;
+    private final BufferLimit.Share memory;
     private final Set<ServedCall<?>> inFlight = ConcurrentHashMap.newKeySet();
     private final ReplyQueue<ServedCall<?>> answers;
     private final SharedTimer timer;
@@ -54,10 +59,21 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
     /** The client at the other end, without a token; null until it is needed. */
     private @Nullable KvCaller peer;
 
-    ServedConnection(Channel channel, KvAdmission admission, FrontEndLimits limits) {
+    /**
+     * @param admitted whether the connection is within the node's limit
+     * @param memory counts each call until its reply is written
+     */
+    ServedConnection(
+            Channel channel,
+            KvAdmission admission,
+            FrontEndLimits limits,
+            BooleanSupplier admitted,
+            BufferLimit.Share memory) {
         this.channel = channel;
         this.admission = admission;
         this.limits = limits;
+        this.admitted = admitted;
+        this.memory = memory;
         this.answers = new ReplyQueue<>(channel.eventLoop(), this::sendAnswers);
         this.timer = new SharedTimer(channel.eventLoop(), this::expireCalls);
     }
@@ -78,10 +94,16 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
     }
 
     private void refuse(FrameDecoder.LargeFrame large) throws TException {
-        Frame frame = Frame.read(large.head);
-        TMessage call = frame.message();
         KvError error = new KvError.TooLarge("request", large.length, large.lengthMax);
-        ErrorDetail detail = KvFailure.answer(error.code(), error.message(), false).detail();
+        refuse(
+                Frame.read(large.head),
+                large.length > large.lengthMax
+                        ? KvFailure.answer(error.code(), error.message(), false).detail()
+                        : Overload.MEMORY.detail());
+    }
+
+    private void refuse(Frame frame, ErrorDetail detail) throws TException {
+        TMessage call = frame.message();
         write(
                 Frame.write(
                         frame.encoding(),
@@ -99,7 +121,7 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
         }
         Optional<KvMethod<?, ?>> method = CallCodec.method(message.name);
         if (method.isPresent()) {
-            serve(frame, method.get());
+            serve(frame, method.get(), bytes.length + BufferLimit.CALL_BYTES);
         } else {
             refuse(
                     frame,
@@ -118,8 +140,8 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
                         problem::write));
     }
 
-    private <Q extends Message, A extends Message> void serve(Frame frame, KvMethod<Q, A> method)
-            throws TException {
+    private <Q extends Message, A extends Message> void serve(
+            Frame frame, KvMethod<Q, A> method, int bytes) throws TException {
         CallCodec.Arguments<Q> arguments;
         try {
             arguments = CallCodec.readArguments(frame.body(), method);
@@ -131,7 +153,12 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
                             "the arguments cannot be read: " + e.getMessage()));
             return;
         }
-        ServedCall<A> call = new ServedCall<>(frame, method, arguments.timeoutMillis());
+        boolean isAdmitted = admitted.getAsBoolean();
+        if (!isAdmitted || !memory.tryAdd(bytes)) {
+            refuse(frame, (isAdmitted ? Overload.MEMORY : Overload.CONNECTIONS).detail());
+            return;
+        }
+        ServedCall<A> call = new ServedCall<>(frame, method, arguments.timeoutMillis(), bytes);
         if (closing) {
             call.fail(KvFailure.answer(KvErrorCode.UNAVAILABLE, "the node ends", false));
             return;
@@ -197,18 +224,13 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
     }
 
     private void sendAnswers() {
-        FrameBatch batch = new FrameBatch(channel);
-        Queue<ServedCall<?>> pending = answers.pending();
-        for (ServedCall<?> call = pending.poll(); call != null; call = pending.poll()) {
-            TMemoryBuffer frame = call.frame;
-            if (frame != null) {
-                batch.add(frame);
-            }
-            // Removed only once its reply is written, because a closing front end waits for the
-            // calls in this set.
-            inFlight.remove(call);
+        try {
+            writeAnswers();
+        } catch (OutOfMemoryError e) {
+            // Replies were lost, so the client must not wait for them.
+            LOG.error("closing the connection of {}", channel.remoteAddress(), e);
+            channel.close();
         }
-        batch.flush();
         if (channel.bytesBeforeWritable() > limits.unreadBytesMax()) {
             LOG.debug(
                     "closing the connection of {}, which does not read its replies",
@@ -216,6 +238,25 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
             channel.close();
         }
         updateAutoRead();
+    }
+
+    private void writeAnswers() {
+        FrameBatch batch = new FrameBatch(channel);
+        Queue<ServedCall<?>> pending = answers.pending();
+        long bytes = 0;
+        for (ServedCall<?> call = pending.poll(); call != null; call = pending.poll()) {
+            TMemoryBuffer frame = call.frame;
+            if (frame != null) {
+                batch.add(frame);
+            }
+            bytes += call.heldBytes;
+            // Removed only once its reply is written, because a closing front end waits for the
+            // calls in this set.
+            inFlight.remove(call);
+        }
+        batch.flush();
+        long released = bytes;
+        batch.whenWritten(() -> memory.add(-released));
     }
 
     /** Turns reading on or off, according to the call limit and the channel's writability. */
@@ -276,7 +317,11 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
         private volatile @Nullable TMemoryBuffer frame;
         private volatile @Nullable PageSink<A> sink;
 
-        ServedCall(Frame frame, KvMethod<?, A> method, long timeoutMillis) {
+        /** Its part of the connection's memory. Only the thread that answers changes it. */
+        private long heldBytes;
+
+        ServedCall(Frame frame, KvMethod<?, A> method, long timeoutMillis, int heldBytes) {
+            this.heldBytes = heldBytes;
             this.encoding = frame.encoding();
             this.head =
                     new TMessage(frame.message().name, TMessageType.REPLY, frame.message().seqid);
@@ -295,17 +340,26 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
         }
 
         void succeed(A reply) {
-            answer(out -> CallCodec.writeSuccess(out, reply));
-        }
-
-        void fail(KvFailure failure) {
-            answer(out -> CallCodec.writeFailure(out, failure.detail()));
-        }
-
-        private void answer(Frame.Body body) {
             if (!answered.compareAndSet(false, true)) {
                 return;
             }
+            int size = reply.getSerializedSize();
+            int more = size > BufferLimit.CALL_BYTES ? size : 0;
+            if (more == 0 || memory.tryAdd(more)) {
+                heldBytes += more;
+                answer(out -> CallCodec.writeSuccess(out, reply));
+            } else {
+                answer(out -> CallCodec.writeFailure(out, Overload.MEMORY.insteadOf(reply)));
+            }
+        }
+
+        void fail(KvFailure failure) {
+            if (answered.compareAndSet(false, true)) {
+                answer(out -> CallCodec.writeFailure(out, failure.detail()));
+            }
+        }
+
+        private void answer(Frame.Body body) {
             boolean isLarge = false;
             try {
                 TMemoryBuffer written = Frame.write(encoding, head, body);

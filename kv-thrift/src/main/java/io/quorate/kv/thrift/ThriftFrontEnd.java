@@ -12,6 +12,9 @@ import io.netty.handler.flow.FlowControlHandler;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.quorate.api.HostPort;
+import io.quorate.kv.protocol.BufferLimit;
+import io.quorate.kv.protocol.ClientBudget;
+import io.quorate.kv.protocol.ConnectionLimit;
 import io.quorate.kv.protocol.FrontEndContext;
 import io.quorate.kv.protocol.FrontEndLimits;
 import io.quorate.kv.protocol.KvFrontEnd;
@@ -22,21 +25,16 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Serves clients over Thrift. A few threads serve all connections; an idle connection costs a
  * socket and some KiB.
  */
 final class ThriftFrontEnd implements KvFrontEnd {
-
-    private static final Logger LOG = LoggerFactory.getLogger(ThriftFrontEnd.class);
 
     private static final int BACKLOG = 1_024;
     private static final long CLOSE_NANOS = FrontEndLimits.SHUTDOWN_GRACE.toNanos();
@@ -48,18 +46,24 @@ final class ThriftFrontEnd implements KvFrontEnd {
      */
     private static final int SKIPPED_BYTES_MAX = 256 << 20;
 
+    /** How long a surplus connection stays open, so that its first calls get an error. */
+    private static final long SURPLUS_SECONDS = 3;
+
     private final FrontEndContext context;
     private final FrontEndLimits limits;
     private final @Nullable Supplier<SSLEngine> tls;
     private final EventLoopGroup threads;
     private final Map<Channel, ServedConnection> connections = new ConcurrentHashMap<>();
-    private final AtomicLong partialBytes = new AtomicLong();
+    private final BufferLimit buffers;
+    private final ConnectionLimit.Port port;
     private final Channel server;
     private volatile boolean closed;
 
-    ThriftFrontEnd(FrontEndContext context, FrontEndLimits limits) {
+    ThriftFrontEnd(FrontEndContext context, ClientBudget budget) {
         this.context = context;
-        this.limits = limits;
+        this.limits = budget.limits();
+        this.buffers = budget.buffers();
+        this.port = budget.addPort();
         this.tls =
                 context.tls()
                         .map(files -> files.serverEngines(context.certificates()))
@@ -79,6 +83,7 @@ final class ThriftFrontEnd implements KvFrontEnd {
                     .option(ChannelOption.SO_REUSEADDR, true)
                     .childOption(ChannelOption.TCP_NODELAY, true)
                     .childOption(ChannelOption.SO_KEEPALIVE, true)
+                    .handler(new AcceptedConnections(port))
                     .childHandler(
                             new ChannelInitializer<SocketChannel>() {
                                 @Override
@@ -97,13 +102,24 @@ final class ThriftFrontEnd implements KvFrontEnd {
     }
 
     private void admit(SocketChannel channel) {
-        ServedConnection connection = new ServedConnection(channel, context.admission(), limits);
+        ConnectionLimit.Permit permit = AcceptedConnections.permit(channel);
+        BufferLimit.Share memory = buffers.open(() -> closeIfUnread(channel));
+        ServedConnection connection =
+                new ServedConnection(channel, context.admission(), limits, permit::admit, memory);
         connections.put(channel, connection);
-        channel.closeFuture().addListener(end -> connections.remove(channel));
-        if (connections.size() > limits.connectionsMax() || closed) {
-            LOG.debug("more than {} connections", limits.connectionsMax());
+        channel.closeFuture()
+                .addListener(
+                        end -> {
+                            connections.remove(channel);
+                            memory.close();
+                        });
+        if (closed) {
             channel.close();
             return;
+        }
+        if (!permit.admit()) {
+            channel.eventLoop()
+                    .schedule(() -> closeIfSurplus(permit), SURPLUS_SECONDS, TimeUnit.SECONDS);
         }
         if (tls != null) {
             channel.pipeline().addLast(new SslHandler(tls.get()));
@@ -113,8 +129,7 @@ final class ThriftFrontEnd implements KvFrontEnd {
                         new FrameDecoder(
                                 context.messageBytesMax(),
                                 SKIPPED_BYTES_MAX,
-                                partialBytes,
-                                limits.bufferedBytesMax(),
+                                memory::tryAdd,
                                 limits.requestTimeout().toNanos()))
                 .addLast(new FlowControlHandler())
                 .addLast(
@@ -123,9 +138,21 @@ final class ThriftFrontEnd implements KvFrontEnd {
                 .addLast(connection);
     }
 
-    /** How many connections are open. */
+    private static void closeIfUnread(Channel channel) {
+        if (!channel.isWritable()) {
+            channel.close();
+        }
+    }
+
+    private static void closeIfSurplus(ConnectionLimit.Permit permit) {
+        if (!permit.admit()) {
+            permit.disconnect();
+        }
+    }
+
+    /** How many admitted connections are open. */
     int connections() {
-        return connections.size();
+        return port.admitted();
     }
 
     @Override
@@ -135,8 +162,8 @@ final class ThriftFrontEnd implements KvFrontEnd {
 
     @Override
     public String address() {
-        int port = ((InetSocketAddress) server.localAddress()).getPort();
-        return new HostPort(context.host(), port).toString();
+        int bound = ((InetSocketAddress) server.localAddress()).getPort();
+        return new HostPort(context.host(), bound).toString();
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.quorate.kv.thrift;
 
 import io.quorate.kv.protocol.FrontEndContext;
-import io.quorate.kv.protocol.FrontEndLimits;
 import io.quorate.kv.protocol.KvConnection;
 import io.quorate.kv.protocol.KvFrontEnd;
 import io.quorate.kv.protocol.KvProtocol;
@@ -44,6 +43,6 @@ public final class ThriftKvProtocol implements KvProtocol {
 
     @Override
     public KvFrontEnd serve(FrontEndContext context) {
-        return new ThriftFrontEnd(context, FrontEndLimits.DEFAULT);
+        return new ThriftFrontEnd(context, context.budget());
     }
 }

@@ -31,7 +31,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import org.apache.thrift.TException;
@@ -166,8 +165,7 @@ final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
                 .addLast(
                         new FrameDecoder(
                                 REPLY_BYTES_MAX,
-                                new AtomicLong(),
-                                Long.MAX_VALUE,
+                                bytes -> true,
                                 TimeUnit.SECONDS.toNanos(FRAME_SECONDS_MAX)))
                 .addLast(
                         new IdleStateHandler(

@@ -27,8 +27,9 @@ class FrameDecoderTest {
                 new EmbeddedChannel(
                         new FrameDecoder(
                                 BYTES_MAX,
-                                partialBytes,
-                                partialBytesMax,
+                                bytes ->
+                                        partialBytes.get() + bytes <= partialBytesMax
+                                                && partialBytes.addAndGet(bytes) >= 0,
                                 TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS)));
         made.freezeTime();
         return made;

@@ -51,7 +51,9 @@ class FramingTest {
         EmbeddedChannel receiver =
                 new EmbeddedChannel(
                         new FrameDecoder(
-                                1 << 20, buffered, Long.MAX_VALUE, TimeUnit.HOURS.toNanos(1)));
+                                1 << 20,
+                                bytes -> buffered.addAndGet(bytes) >= 0,
+                                TimeUnit.HOURS.toNanos(1)));
         for (ByteBuf sent = sender.readOutbound(); sent != null; sent = sender.readOutbound()) {
             while (sent.isReadable()) {
                 receiver.writeInbound(sent.readBytes(Math.min(chunkBytes, sent.readableBytes())));

@@ -6,6 +6,7 @@ import com.google.protobuf.Message;
 import io.netty.channel.ChannelConfig;
 import io.netty.channel.DefaultChannelConfig;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.quorate.kv.protocol.BufferLimit;
 import io.quorate.kv.protocol.FrontEndLimits;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvService;
@@ -74,7 +75,9 @@ class ServedConnectionTest {
                         new ServedConnection(
                                 channel,
                                 (caller, method) -> service,
-                                new FrontEndLimits(1, 1, 1 << 20, 1 << 20, hour, hour)));
+                                new FrontEndLimits(1, 1, 1 << 20, 1 << 20, hour, hour),
+                                () -> true,
+                                new BufferLimit(1 << 20, System::nanoTime).open(() -> {})));
         TMemoryBuffer call =
                 Frame.write(
                         Frame.Encoding.COMPACT,

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import io.quorate.kv.protocol.ClientBudget;
 import io.quorate.kv.protocol.FrontEndContext;
 import io.quorate.kv.protocol.FrontEndLimits;
 import io.quorate.kv.protocol.KvAdmission;
@@ -148,7 +149,7 @@ class ThriftCallTest {
                                 100_000,
                                 admission,
                                 false),
-                        FrontEndLimits.DEFAULT);
+                        ClientBudget.of(FrontEndLimits.DEFAULT));
         opened.add(frontEnd::kill);
         return frontEnd;
     }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import io.quorate.kv.protocol.BufferLimit;
+import io.quorate.kv.protocol.ClientBudget;
 import io.quorate.kv.protocol.FrontEndContext;
 import io.quorate.kv.protocol.FrontEndLimits;
 import io.quorate.kv.protocol.KvConnection;
@@ -112,7 +114,8 @@ class ThriftFrontEndTest {
     private ThriftFrontEnd frontEnd(FrontEndLimits limits) {
         ThriftFrontEnd made =
                 new ThriftFrontEnd(
-                        new FrontEndContext("localhost:0", FRAME_BYTES_MAX, service), limits);
+                        new FrontEndContext("localhost:0", FRAME_BYTES_MAX, service),
+                        ClientBudget.of(limits));
         opened.add(made::kill);
         return made;
     }
@@ -398,7 +401,7 @@ class ThriftFrontEndTest {
 
     @Test
     void answersWaitForAClientThatReadsLateAndNoneIsLost() throws Exception {
-        ThriftFrontEnd frontEnd = frontEnd(limits(10, 4_096, 1 << 20, 8 << 20, 60_000, 60_000));
+        ThriftFrontEnd frontEnd = frontEnd(limits(10, 4_096, 256 << 20, 8 << 20, 60_000, 60_000));
         Socket late = socket(frontEnd);
         byte[] get = call(Frame.Encoding.COMPACT, "get", KvMethod.GET.request());
         for (int i = 0; i < 100; i++) {
@@ -414,7 +417,7 @@ class ThriftFrontEndTest {
     @Test
     void clientThatDoesNotReadIsCutOff() throws Exception {
         service.holdsGets = true;
-        ThriftFrontEnd frontEnd = frontEnd(limits(10, 4_096, 1 << 20, 8 << 20, 60_000, 60_000));
+        ThriftFrontEnd frontEnd = frontEnd(limits(10, 4_096, 256 << 20, 8 << 20, 60_000, 60_000));
         Socket deaf = socket(frontEnd);
         byte[] get = call(Frame.Encoding.COMPACT, "get", KvMethod.GET.request());
         for (int i = 0; i < 40; i++) {
@@ -496,7 +499,7 @@ class ThriftFrontEndTest {
         ThriftFrontEnd first = frontEnd(FrontEndLimits.DEFAULT);
         FrontEndContext taken = new FrontEndContext(first.address(), FRAME_BYTES_MAX, service);
         org.assertj.core.api.Assertions.assertThatThrownBy(
-                        () -> new ThriftFrontEnd(taken, FrontEndLimits.DEFAULT))
+                        () -> new ThriftFrontEnd(taken, taken.budget()))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("cannot serve clients at " + first.address());
     }
@@ -531,5 +534,40 @@ class ThriftFrontEndTest {
             assertThat(System.nanoTime()).as("waited in vain").isLessThan(deadline);
             LockSupport.parkNanos(2_000_000);
         }
+    }
+
+    private static void assertOverloaded(CompletableFuture<?> call, String setting) {
+        KvFailure failure = call.handle((reply, why) -> KvFailure.of(why)).join();
+        assertThat(failure).hasMessageContaining(setting);
+        assertThat(failure.detail().getCode()).isEqualTo("OVERLOADED");
+        assertThat(failure.detail().getOutcomeUnknown()).isFalse();
+    }
+
+    @Test
+    void whatFindsNoMemoryIsRefusedAndTheConnectionGoesOn() throws Exception {
+        ClientBudget budget = ClientBudget.of(limits(10, 100, 4 << 20, 4 << 20, 60_000, 60_000));
+        ThriftFrontEnd frontEnd =
+                new ThriftFrontEnd(new FrontEndContext("localhost:0", 2 << 20, service), budget);
+        opened.add(frontEnd::kill);
+        KvConnection client = client(frontEnd);
+        BufferLimit.Share otherPort = budget.buffers().open(() -> {});
+        otherPort.add(4 << 20);
+
+        assertOverloaded(ping(client, "x".repeat(1 << 20)), "server.buffer_bytes_max");
+        assertOverloaded(
+                client.call(KvMethod.GET, KvMethod.GET.request(), LONG_NANOS),
+                "server.buffer_bytes_max");
+        ping(client, "small").get(60, TimeUnit.SECONDS);
+
+        otherPort.close();
+        ping(client, "x".repeat(1 << 20)).get(60, TimeUnit.SECONDS);
+        await(() -> budget.buffers().heldBytes() == 0);
+    }
+
+    @Test
+    void surplusConnectionIsToldWhyItIsRefused() throws Exception {
+        ThriftFrontEnd frontEnd = frontEnd(limits(1, 100, 1 << 20, 1 << 20, 60_000, 60_000));
+        ping(client(frontEnd), "first").get(60, TimeUnit.SECONDS);
+        assertOverloaded(ping(client(frontEnd), "second"), "server.connections_max");
     }
 }

@@ -22,10 +22,18 @@ public final class Server {
     private final KvNode node;
     private final Map<Long, Client> clients = new ConcurrentSkipListMap<>();
     private final AtomicLong lastId = new AtomicLong();
-    private volatile int clientsMax = FrontEndLimits.DEFAULT.connectionsMax();
+    private final int connectionsMax;
+    private volatile int clientsMax;
     private volatile int idleSecondsMax;
 
     public Server(KvNode node) {
+        this(node, FrontEndLimits.DEFAULT.connectionsMax());
+    }
+
+    /** Creates the state of a front end to which the node grants {@code connectionsMax}. */
+    public Server(KvNode node, int connectionsMax) {
+        this.connectionsMax = connectionsMax;
+        this.clientsMax = connectionsMax;
         this.node = node;
     }
 
@@ -50,6 +58,11 @@ public final class Server {
 
     long admitted() {
         return lastId.get();
+    }
+
+    /** The highest value of {@link #clientsMax} that has an effect. */
+    int connectionsMax() {
+        return connectionsMax;
     }
 
     int clientsMax() {

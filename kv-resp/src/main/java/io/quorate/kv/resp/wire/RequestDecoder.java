@@ -32,6 +32,9 @@ public final class RequestDecoder {
     private long requestBytes;
     private boolean skippedWatch;
 
+    /** The error for the request that is arriving, if it was refused. */
+    private @Nullable RespError refusal;
+
     /**
      * The remaining bytes of the current string and its CRLF; {@link #NONE} until its length has
      * been read.
@@ -52,16 +55,37 @@ public final class RequestDecoder {
         return parts.isEmpty() ? 0 : requestBytes - Math.max(0, bytesLeft);
     }
 
-    /** Whether the request that was just skipped for its size was a WATCH. */
+    /** Whether the request that was just skipped was a WATCH. */
     public boolean skippedWatch() {
         return skippedWatch;
+    }
+
+    /**
+     * The announced size of the request that is arriving, or that {@link #next} has just returned.
+     */
+    public long requestBytes() {
+        return requestBytes;
+    }
+
+    /** Whether a request is incomplete, and its bytes are being kept. */
+    public boolean isBuffering() {
+        return partsLeft > 0 && !isSkipping();
+    }
+
+    /** Skips the rest of the incomplete request. At its end, {@link #next} throws the error. */
+    public void refuse(RespError error) {
+        refusal = error;
+    }
+
+    private boolean isSkipping() {
+        return refusal != null || requestBytes > requestBytesMax;
     }
 
     /**
      * Reads the next request; null if it is incomplete.
      *
      * @param authenticated if false, only small requests are accepted
-     * @throws RespError if a request was too large, and has been skipped
+     * @throws RespError if a request was too large or refused, and has been skipped
      * @throws ProtocolException if the input is malformed
      */
     public @Nullable Request next(ByteBuf in, boolean authenticated) {
@@ -74,11 +98,11 @@ public final class RequestDecoder {
             if (isArray) {
                 beginArray(number(in, end), authenticated);
             } else {
+                int lineBytes = end + 1 - in.readerIndex();
                 Request inline =
-                        InlineRequest.parse(
-                                in.readCharSequence(end + 1 - in.readerIndex(), ISO_8859_1)
-                                        .toString());
+                        InlineRequest.parse(in.readCharSequence(lineBytes, ISO_8859_1).toString());
                 if (inline.size() > 0) {
+                    requestBytes = lineBytes;
                     return inline;
                 }
             }
@@ -102,6 +126,7 @@ public final class RequestDecoder {
         partsLeft = (int) Math.max(0, count);
         requestBytes = 0;
         skippedWatch = false;
+        refusal = null;
     }
 
     private boolean beginPart(ByteBuf in, boolean authenticated) {
@@ -126,7 +151,7 @@ public final class RequestDecoder {
     }
 
     private boolean readPart(ByteBuf in) {
-        if (requestBytes > requestBytesMax) {
+        if (isSkipping()) {
             skippedWatch |= !parts.isEmpty() && new Request(parts).word(0).equals("watch");
             parts.clear();
             int skipped = Math.min(bytesLeft, in.readableBytes());
@@ -150,6 +175,9 @@ public final class RequestDecoder {
         parts = new ArrayList<>(4);
         if (requestBytes > requestBytesMax) {
             throw RespError.tooLarge("request", requestBytesMax, "consensus.command_bytes_max");
+        }
+        if (refusal != null) {
+            throw refusal;
         }
         return request;
     }

@@ -1,16 +1,18 @@
-package io.quorate.kv.grpc;
+package io.quorate.kv.protocol;
 
 import com.google.protobuf.Message;
-import io.grpc.StatusRuntimeException;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.v1.ErrorDetail;
 import io.quorate.kv.v1.WriteReply;
 
-/** The errors for a client that exceeds the {@code FrontEndLimits}. */
-enum Overload {
-    CONNECTIONS("the node serves as many connections as it may: try again, or at another node"),
+/** The errors for a client that exceeds the {@link ClientBudget}. */
+public enum Overload {
+    CONNECTIONS(
+            "the node serves as many connections as it may (server.connections_max): try again, or at another node"),
     STREAMS("the node serves as many shared streams of one connection as it may"),
-    UNREAD("too many answers wait to be read: read them, and ask again");
+    UNREAD("too many answers wait to be read: read them, and ask again"),
+    MEMORY(
+            "the node's memory for requests and replies is used up (server.buffer_bytes_max): try again, and send less at once");
 
     private final String message;
 
@@ -22,7 +24,7 @@ enum Overload {
      * The error that replaces a reply. A write has already taken effect, so its error must not look
      * like a refusal.
      */
-    ErrorDetail insteadOf(Message reply) {
+    public ErrorDetail insteadOf(Message reply) {
         return reply instanceof WriteReply
                 ? detail().toBuilder()
                         .setCode(KvErrorCode.OUTCOME_UNKNOWN)
@@ -31,11 +33,8 @@ enum Overload {
                 : detail();
     }
 
-    StatusRuntimeException failure() {
-        return GrpcErrors.status(detail());
-    }
-
-    ErrorDetail detail() {
+    /** The error for a call that was not executed. */
+    public ErrorDetail detail() {
         return ErrorDetail.newBuilder().setCode(KvErrorCode.OVERLOADED).setMessage(message).build();
     }
 }

@@ -1,0 +1,127 @@
+package io.quorate.kv.grpc;
+
+import io.grpc.Context;
+import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor.MethodType;
+import io.grpc.ServerCall;
+import io.grpc.ServerStreamTracer;
+import io.grpc.Status;
+import io.quorate.kv.protocol.BufferLimit;
+import io.quorate.kv.protocol.Overload;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counts the memory of one gRPC call, from the first byte of its request until its reply is sent.
+ * If the memory runs out while the request arrives, the call is refused without being executed.
+ *
+ * <p>Of a shared stream it counts only the batch that is arriving; {@link ServedCalls} counts the
+ * calls.
+ */
+final class CallMemory extends ServerStreamTracer {
+
+    static final ServerStreamTracer.Factory FACTORY =
+            new ServerStreamTracer.Factory() {
+                @Override
+                public ServerStreamTracer newServerStreamTracer(String method, Metadata headers) {
+                    return new CallMemory();
+                }
+            };
+
+    private static final Context.Key<CallMemory> KEY = Context.key("call-memory");
+
+    /**
+     * A batch up to this size is always read, since refusing it would end all calls of its stream.
+     */
+    private static final int BATCH_BYTES_MAX = 128 << 10;
+
+    private record Counted(ServerCall<?, ?> call, MethodType type, BufferLimit.Share share) {}
+
+    private @Nullable Counted counted;
+    private long messageBytes;
+    private boolean refused;
+    private volatile boolean receiving;
+    private volatile boolean replied;
+
+    /** The memory of the call that is being intercepted. */
+    static CallMemory current() {
+        return KEY.get();
+    }
+
+    @Override
+    public Context filterContext(Context context) {
+        return context.withValue(KEY, this);
+    }
+
+    /** Starts to count, and returns whether there is memory for another call. */
+    boolean begin(ServerCall<?, ?> call, ServedConnection connection) {
+        MethodType type = call.getMethodDescriptor().getType();
+        receiving = type != MethodType.BIDI_STREAMING;
+        BufferLimit.Share share =
+                connection.openShare(() -> receiving || (replied && type == MethodType.UNARY));
+        counted = new Counted(call, type, share);
+        return share.tryAdd(BufferLimit.CALL_BYTES);
+    }
+
+    /** Keeps the rest of a refused request from the method, which would execute it. */
+    <Q> ServerCall.Listener<Q> guard(ServerCall.Listener<Q> method) {
+        return new SimpleForwardingServerCallListener<>(method) {
+            @Override
+            public void onMessage(Q request) {
+                if (!refused) {
+                    super.onMessage(request);
+                }
+            }
+
+            @Override
+            public void onHalfClose() {
+                receiving = false;
+                if (!refused) {
+                    super.onHalfClose();
+                }
+            }
+        };
+    }
+
+    @Override
+    public void inboundWireSize(long bytes) {
+        if (counted == null || refused) {
+            return;
+        }
+        receiving = true;
+        messageBytes += bytes;
+        boolean isShared = counted.type == MethodType.BIDI_STREAMING;
+        if (isShared && messageBytes <= BATCH_BYTES_MAX) {
+            counted.share.add(bytes);
+        } else if (!counted.share.tryAdd(bytes)) {
+            refused = true;
+            counted.share.close();
+            if (isShared) {
+                // Aborts the stream, which ServedCalls may still write to.
+                throw GrpcErrors.status(Overload.MEMORY.detail());
+            }
+            CallContext.refuse(counted.call, Overload.MEMORY.detail());
+        }
+    }
+
+    @Override
+    public void inboundMessageRead(int number, long wireBytes, long uncompressedBytes) {
+        if (counted != null && counted.type == MethodType.BIDI_STREAMING) {
+            counted.share.add(-messageBytes);
+            messageBytes = 0;
+            receiving = false;
+        }
+    }
+
+    @Override
+    public void outboundMessage(int number) {
+        replied = true;
+    }
+
+    @Override
+    public void streamClosed(Status status) {
+        if (counted != null) {
+            counted.share.close();
+        }
+    }
+}

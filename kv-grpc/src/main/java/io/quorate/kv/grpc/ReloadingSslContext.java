@@ -1,0 +1,110 @@
+package io.quorate.kv.grpc;
+
+import io.grpc.netty.GrpcSslContexts;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.quorate.kv.protocol.FrontEndContext.ClientCertificates;
+import io.quorate.kv.protocol.KvTls;
+import io.quorate.kv.protocol.LoadedTls;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSessionContext;
+
+/** A TLS context for gRPC that creates each engine from the newest {@link LoadedTls}. */
+final class ReloadingSslContext extends SslContext {
+
+    private final Supplier<LoadedTls> source;
+    private final Function<LoadedTls, SslContextBuilder> builder;
+    private LoadedTls loaded;
+    private volatile SslContext context;
+
+    private ReloadingSslContext(KvTls tls, Function<LoadedTls, SslContextBuilder> builder) {
+        this.source = tls.contents();
+        this.builder = builder;
+        this.loaded = source.get();
+        this.context = build(builder, loaded);
+    }
+
+    /** The node's side. It asks for a certificate only if there are authorities to trust. */
+    static SslContext forServer(KvTls tls, ClientCertificates certificates) {
+        ClientAuth asked =
+                certificates == ClientCertificates.REQUIRED
+                        ? ClientAuth.REQUIRE
+                        : ClientAuth.OPTIONAL;
+        return new ReloadingSslContext(
+                tls,
+                files -> {
+                    SslContextBuilder server = SslContextBuilder.forServer(files.keyManagers()[0]);
+                    return tls.trust().isPresent()
+                            ? server.trustManager(files.trustManagers()[0]).clientAuth(asked)
+                            : server;
+                });
+    }
+
+    static SslContext forClient(KvTls tls) {
+        return new ReloadingSslContext(
+                tls,
+                files -> {
+                    SslContextBuilder client =
+                            SslContextBuilder.forClient().trustManager(files.trustManagers()[0]);
+                    KeyManager[] keys = files.keyManagers();
+                    return keys.length == 0 ? client : client.keyManager(keys[0]);
+                });
+    }
+
+    private static SslContext build(
+            Function<LoadedTls, SslContextBuilder> builder, LoadedTls files) {
+        try {
+            return GrpcSslContexts.configure(builder.apply(files)).build();
+        } catch (SSLException e) {
+            throw new IllegalArgumentException("TLS cannot be set up: " + e, e);
+        }
+    }
+
+    private synchronized SslContext newest() {
+        LoadedTls files = source.get();
+        if (!files.equals(loaded)) {
+            context = build(builder, files);
+            loaded = files;
+        }
+        return context;
+    }
+
+    @Override
+    public SSLEngine newEngine(ByteBufAllocator allocator) {
+        return newest().newEngine(allocator);
+    }
+
+    @Override
+    public SSLEngine newEngine(ByteBufAllocator allocator, String host, int port) {
+        return newest().newEngine(allocator, host, port);
+    }
+
+    @Override
+    public boolean isClient() {
+        return context.isClient();
+    }
+
+    @Override
+    public List<String> cipherSuites() {
+        return context.cipherSuites();
+    }
+
+    // The type is deprecated, but every context must return one.
+    @SuppressWarnings("deprecation")
+    @Override
+    public io.netty.handler.ssl.ApplicationProtocolNegotiator applicationProtocolNegotiator() {
+        return context.applicationProtocolNegotiator();
+    }
+
+    @Override
+    public SSLSessionContext sessionContext() {
+        return context.sessionContext();
+    }
+}

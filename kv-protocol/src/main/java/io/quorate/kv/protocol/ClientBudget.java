@@ -1,0 +1,28 @@
+package io.quorate.kv.protocol;
+
+/**
+ * The connections and the memory that all front ends of a node share.
+ *
+ * @param limits the limits of each front end, and of each of its connections
+ */
+public record ClientBudget(
+        FrontEndLimits limits, ConnectionLimit connections, BufferLimit buffers) {
+
+    /** A budget for one front end alone. */
+    public static ClientBudget of(FrontEndLimits limits) {
+        return of(limits, limits.connectionsMax());
+    }
+
+    /** A budget with {@code connectionsMax} connections for all front ends together. */
+    public static ClientBudget of(FrontEndLimits limits, int connectionsMax) {
+        return new ClientBudget(
+                limits,
+                new ConnectionLimit(connectionsMax),
+                new BufferLimit(limits.bufferedBytesMax(), System::nanoTime));
+    }
+
+    /** Adds a front end. Each calls this once, when it starts. */
+    public ConnectionLimit.Port addPort() {
+        return connections.addPort(limits.connectionsMax());
+    }
+}

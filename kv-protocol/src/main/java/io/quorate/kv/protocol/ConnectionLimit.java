@@ -1,0 +1,156 @@
+package io.quorate.kv.protocol;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Limits the client connections of a node, over all its ports. A connection counts from the moment
+ * at which it is accepted, since it holds a file descriptor from then on. Thread-safe.
+ *
+ * <p>Each port has a reserve that the others cannot take, so clients that leak connections of one
+ * protocol do not lock out the rest. Beyond the limit, a port keeps a few <i>surplus</i>
+ * connections open, to tell their clients why they are refused.
+ */
+public final class ConnectionLimit {
+
+    /** The most surplus connections of one port. */
+    public static final int SURPLUS_MAX = 24;
+
+    /** Above this number of surplus connections, each new one closes the oldest. */
+    private static final int SURPLUS_KEPT = 16;
+
+    private static final int RESERVE_DIVISOR = 16;
+
+    private final int max;
+    private final List<Port> ports = new ArrayList<>();
+    private long refused;
+
+    /** Creates a limit of {@code max} admitted connections. */
+    public ConnectionLimit(int max) {
+        this.max = max;
+    }
+
+    /** Adds a port, which admits at most {@code portMax} connections. */
+    public synchronized Port addPort(int portMax) {
+        Port port = new Port(portMax);
+        ports.add(port);
+        return port;
+    }
+
+    public int max() {
+        return max;
+    }
+
+    /** Whether any port has no room for another connection. */
+    public synchronized boolean isReached() {
+        return !ports.stream().allMatch(Port::hasRoom);
+    }
+
+    /** How many connections have arrived beyond the limit. */
+    public synchronized long refused() {
+        return refused;
+    }
+
+    /** The connections of one front end. */
+    public final class Port {
+        private final int portMax;
+
+        /** The oldest first. */
+        private final Set<Permit> surplus = new LinkedHashSet<>();
+
+        private int admitted;
+
+        private Port(int portMax) {
+            this.portMax = portMax;
+        }
+
+        /**
+         * Counts a connection that was just accepted. Call it before accepting the next one.
+         *
+         * @param disconnect starts to close the connection
+         * @return empty if the connection must be closed at once
+         */
+        public Optional<Permit> accept(Runnable disconnect) {
+            Permit permit = new Permit(this, disconnect);
+            Optional<Permit> oldest;
+            synchronized (ConnectionLimit.this) {
+                if (permit.admit()) {
+                    return Optional.of(permit);
+                }
+                refused++;
+                if (surplus.size() == SURPLUS_MAX) {
+                    return Optional.empty();
+                }
+                surplus.add(permit);
+                oldest =
+                        surplus.stream()
+                                .limit(Math.max(0, surplus.size() - SURPLUS_KEPT))
+                                .reduce((older, newer) -> newer);
+            }
+            oldest.ifPresent(displaced -> displaced.disconnect.run());
+            return Optional.of(permit);
+        }
+
+        /** The number of open connections, without the surplus. */
+        public int admitted() {
+            synchronized (ConnectionLimit.this) {
+                return admitted;
+            }
+        }
+
+        private boolean hasRoom() {
+            int taken = 0;
+            for (Port port : ports) {
+                taken += port == this ? admitted : Math.max(port.admitted, max / RESERVE_DIVISOR);
+            }
+            return admitted < portMax && taken < max;
+        }
+    }
+
+    /** One open connection, either admitted or surplus. */
+    public final class Permit {
+        private final Port port;
+        private final Runnable disconnect;
+        private volatile boolean admitted;
+        private boolean released;
+
+        private Permit(Port port, Runnable disconnect) {
+            this.port = port;
+            this.disconnect = disconnect;
+        }
+
+        /** Whether the connection is served. A surplus one is admitted if there is room by now. */
+        public boolean admit() {
+            if (admitted) {
+                return true;
+            }
+            synchronized (ConnectionLimit.this) {
+                if (!admitted && !released && port.hasRoom()) {
+                    admitted = true;
+                    port.admitted++;
+                    port.surplus.remove(this);
+                }
+                return admitted;
+            }
+        }
+
+        /** Starts to close the connection. */
+        public void disconnect() {
+            disconnect.run();
+        }
+
+        /** Stops counting the connection. Call it once its socket is closed. */
+        public void release() {
+            synchronized (ConnectionLimit.this) {
+                if (admitted && !released) {
+                    port.admitted--;
+                }
+                released = true;
+                port.surplus.remove(this);
+            }
+        }
+    }
+}
