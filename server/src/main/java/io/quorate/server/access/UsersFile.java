@@ -1,51 +1,51 @@
 package io.quorate.server.access;
 
 import io.quorate.api.SavedText;
-import io.quorate.server.thread.Scheduler;
+import io.quorate.api.support.Reloadable;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
-import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A file of users that a node checks once a second, so that it can be changed while the node runs.
- * If the file becomes unreadable or has a mistake, the node keeps the users that it had, and logs
- * the problem.
+ * A file of users that can be changed while the node runs. If the file becomes unreadable or has a
+ * mistake, the node keeps the users that it had, and logs the problem.
  */
 public final class UsersFile implements Supplier<Users> {
 
     private static final Logger LOG = LoggerFactory.getLogger(UsersFile.class);
 
-    private static final long PERIOD_MILLIS = 1_000;
     private static final int BYTES_MAX = 1 << 20;
 
     private final Path file;
 
-    private volatile Users users;
-    private byte[] loaded;
-    private String loggedProblem = "";
+    private final Reloadable<Users> users;
 
-    private UsersFile(Path file, byte[] content) {
+    private UsersFile(Path file) {
         this.file = file;
-        this.loaded = content;
-        this.users = parse(content);
+        this.users = new Reloadable<>(List.of(file), () -> read(file), previous -> read(file));
     }
 
     /**
-     * Reads a file. Call {@link #watch} to follow its changes.
+     * Reads a file. Call {@link #reload} to follow its changes.
      *
      * @throws IllegalArgumentException if it cannot be used; the message names it
      */
     public static UsersFile open(Path file) {
+        return new UsersFile(file);
+    }
+
+    private static Users read(Path file) {
         try {
-            return new UsersFile(file, content(file));
+            return parse(content(file));
         } catch (IOException | IllegalArgumentException e) {
             throw new IllegalArgumentException(
                     "the file of users " + file + " cannot be used: " + reason(e), e);
@@ -87,7 +87,9 @@ public final class UsersFile implements Supplier<Users> {
             throw new IllegalArgumentException(
                     "it is empty; to admit nobody, write a comment in it");
         }
-        return UsersText.read(text);
+        Users read = UsersText.read(text);
+        UsersText.warnings(text).forEach(warning -> LOG.warn("in the file of users, {}", warning));
+        return read;
     }
 
     private static String text(byte[] content) {
@@ -102,34 +104,21 @@ public final class UsersFile implements Supplier<Users> {
     /** The present users. */
     @Override
     public Users get() {
-        return users;
+        return users.get();
     }
 
     /** Reloads the users if the file has changed. */
-    synchronized void reload() {
-        try {
-            byte[] content = content(file);
-            if (!Arrays.equals(content, loaded)) {
-                users = parse(content);
-                loaded = content;
-                LOG.info("the file of users {} has changed, and its users are known now", file);
-            }
-            loggedProblem = "";
-        } catch (IOException | RuntimeException e) {
-            String problem = reason(e);
-            if (!problem.equals(loggedProblem)) {
-                loggedProblem = problem;
-                LOG.error(
-                        "the file of users {} cannot be used, and the users known"
-                                + " before stay: {}",
-                        file,
-                        problem);
-            }
+    public void reload() {
+        Reloadable.Outcome outcome = users.reload();
+        if (outcome == Reloadable.Outcome.LOADED) {
+            LOG.info("the file of users {} has changed, and its users are known now", file);
+        } else if (outcome == Reloadable.Outcome.REFUSED) {
+            LOG.error("the users known before stay, since {}", problem().orElse(""));
         }
     }
 
-    /** Checks the file for changes once a second. */
-    public void watch(Scheduler scheduler) {
-        scheduler.everyBlocking(PERIOD_MILLIS, this::reload);
+    /** Why the file does not hold the present users; empty if it does. */
+    public Optional<String> problem() {
+        return users.problem();
     }
 }

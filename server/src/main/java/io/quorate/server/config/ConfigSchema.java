@@ -42,6 +42,8 @@ final class ConfigSchema {
     static final String DATA_DIR = "server.data_dir";
     static final String LISTEN = "server.listen";
     static final String BIND = "server.bind";
+    static final String CONNECTIONS = "server.connections_max";
+    static final String BUFFER_BYTES = "server.buffer_bytes_max";
     static final String HTTP_LISTEN = "http.listen";
     static final String HTTP_TLS = "http.tls";
     static final String INSECURE = "server.insecure";
@@ -141,7 +143,8 @@ final class ConfigSchema {
                         limits.pendingBytesMax(),
                         1 << 20,
                         16L << 30,
-                        "The most bytes of commands that may wait for their outcome."),
+                        "The most bytes of commands that may wait for their outcome. The default"
+                                + " shrinks with a heap below 768 MiB."),
                 Setting.number(
                         PENDING_READS,
                         limits.pendingReadsMax(),
@@ -199,6 +202,21 @@ final class ConfigSchema {
                         "Whether a follower forwards calls to the leader, or redirects the client to it.",
                         FORWARD,
                         "redirect"),
+                Setting.number(
+                        CONNECTIONS,
+                        0,
+                        0,
+                        1_000_000,
+                        "The most client connections, of all protocols together; with 0 it follows"
+                                + " from the heap. It is lowered to what the limit of open files allows."),
+                Setting.size(
+                        BUFFER_BYTES,
+                        0,
+                        0,
+                        64L << 30,
+                        "The memory for the requests, transactions and replies of all clients; with 0,"
+                                + " an eighth of the heap, up to 256 MiB. It is raised to hold two of the"
+                                + " largest requests, and to 20 MiB."),
                 Setting.text(
                         HTTP_LISTEN,
                         "",

@@ -1,16 +1,22 @@
 package io.quorate.server.config;
 
+import io.quorate.api.CertificateValidity;
 import io.quorate.api.ClusterId;
 import io.quorate.api.NodeId;
 import io.quorate.api.Providers;
 import io.quorate.api.SettingProblem;
+import io.quorate.api.Settings;
 import io.quorate.api.TransportProvider;
 import io.quorate.kv.protocol.KvTls;
 import io.quorate.kv.protocol.KvToken;
 import io.quorate.server.access.UsersFile;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -20,6 +26,9 @@ public final class NodeFiles {
     private final Config config;
     private final NodeId self;
     private final List<Mistake> mistakes = new ArrayList<>();
+
+    /** The certificates and authorities that could be read, each with the key that leads to it. */
+    private final Map<CertificateValidity, String> certificates = new LinkedHashMap<>();
 
     private NodeFiles(Config config, NodeId self) {
         this.config = config;
@@ -36,13 +45,49 @@ public final class NodeFiles {
                 .ifPresent(problem -> files.mistake(ConfigSchema.DATA_DIR, problem));
         files.checkClients();
         files.checkPeers();
+        files.checkExpiry(Instant.now());
         files.mistakes.sort(Mistake.IN_READING_ORDER);
         return files.mistakes;
+    }
+
+    /**
+     * Warnings about the certificates and authorities of these nodes that are not valid, or expire
+     * soon. Files that cannot be read are left out.
+     */
+    public static List<String> warnings(Config config, Collection<NodeId> nodes) {
+        Instant now = Instant.now();
+        List<String> warnings = new ArrayList<>();
+        for (NodeId node : nodes) {
+            NodeFiles files = new NodeFiles(config, node);
+            files.checkClients();
+            files.checkPeers();
+            files.certificates
+                    .keySet()
+                    .forEach(certificate -> problem(certificate, now).ifPresent(warnings::add));
+        }
+        return warnings.stream().distinct().toList();
+    }
+
+    private static Optional<String> problem(CertificateValidity certificate, Instant now) {
+        return certificate
+                .problem(now)
+                .map(problem -> problem + "; " + CertificateRenewal.of(certificate).text());
+    }
+
+    /** Nobody accepts an expired certificate, whereas some accept an expired authority. */
+    private void checkExpiry(Instant now) {
+        certificates.forEach(
+                (certificate, key) -> {
+                    if (!certificate.isAuthority() && certificate.hasExpired(now)) {
+                        mistake(key, "cannot be used: " + problem(certificate, now).orElseThrow());
+                    }
+                });
     }
 
     private void checkClients() {
         check(ConfigSchema.USERS, UsersFile::check);
         check(ConfigSchema.NODE_TOKEN_FILE, KvToken::read);
+        int known = mistakes.size();
         boolean hasCertificate = check(ConfigSchema.TLS_CERTIFICATE, file -> {});
         boolean hasKey = check(ConfigSchema.TLS_KEY, file -> {});
         if (hasCertificate && hasKey && file(ConfigSchema.TLS_KEY).isPresent()) {
@@ -56,6 +101,19 @@ public final class NodeFiles {
                                     .keyManagers());
         }
         check(ConfigSchema.TLS_TRUST, file -> KvTls.trusting(file).trustManagers());
+        if (mistakes.size() == known
+                && file(ConfigSchema.TLS_CERTIFICATE).isPresent()
+                && file(ConfigSchema.TLS_KEY).isPresent()) {
+            KvTls tls =
+                    new KvTls(
+                            file(ConfigSchema.TLS_CERTIFICATE),
+                            file(ConfigSchema.TLS_KEY),
+                            file(ConfigSchema.TLS_TRUST));
+            tls.load()
+                    .get()
+                    .certificates()
+                    .forEach(each -> certificates.put(each, ConfigSchema.TLS_CERTIFICATE));
+        }
     }
 
     private Optional<Path> file(String key) {
@@ -89,17 +147,20 @@ public final class NodeFiles {
         if (config.isStandalone() || transport.isEmpty() || !hasClusterName()) {
             return;
         }
-        transport
-                .get()
-                .fileProblems(
-                        Part.TRANSPORT.settings(transport.get(), config.values()),
-                        new ClusterId(config.text(ConfigSchema.CLUSTER)),
-                        self)
+        TransportProvider provider = transport.get();
+        Settings settings = Part.TRANSPORT.settings(provider, config.values());
+        ClusterId cluster = new ClusterId(config.text(ConfigSchema.CLUSTER));
+        provider.fileProblems(settings, cluster, self)
                 .forEach(
                         problem ->
                                 mistake(
-                                        Part.TRANSPORT.key(transport.get(), problem.key()),
+                                        Part.TRANSPORT.key(provider, problem.key()),
                                         problem.problem()));
+        provider.certificates(settings, cluster, self)
+                .forEach(
+                        each ->
+                                certificates.putIfAbsent(
+                                        each, Part.TRANSPORT.key(provider, "tls_certificate")));
     }
 
     private boolean hasClusterName() {

@@ -3,6 +3,7 @@ package io.quorate.server.kv;
 import io.quorate.api.ConsensusError;
 import io.quorate.kv.ChangeQuery;
 import io.quorate.kv.KvDatabase;
+import io.quorate.server.config.ProcessLimits;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.thread.DaemonThreads;
 import jakarta.inject.Inject;
@@ -29,11 +30,11 @@ public final class Watches implements NodeService, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Watches.class);
 
-    private static final int WATCHES_MAX = 1_000;
     private static final int LARGE_PAGES_BYTES_MAX = 64 << 20;
     private static final long HEARTBEAT_MILLIS = 1_000;
 
     private final Set<Watch> open = ConcurrentHashMap.newKeySet();
+    private final int watchesMax;
     private final Watch.Shared shared;
     private final ScheduledExecutorService waker;
 
@@ -44,17 +45,15 @@ public final class Watches implements NodeService, AutoCloseable {
 
     @Inject
     Watches(KvDatabase database) {
-        this(database, System::nanoTime);
+        this(database, ProcessLimits.current(), System::nanoTime);
     }
 
-    Watches(KvDatabase database, LongSupplier nanoTime) {
+    Watches(KvDatabase database, ProcessLimits process, LongSupplier nanoTime) {
+        this.watchesMax = process.watches();
+        int largeBytes = (int) process.scaled(LARGE_PAGES_BYTES_MAX);
         this.shared =
                 new Watch.Shared(
-                        database,
-                        new Semaphore(LARGE_PAGES_BYTES_MAX),
-                        LARGE_PAGES_BYTES_MAX,
-                        nanoTime,
-                        open::remove);
+                        database, new Semaphore(largeBytes), largeBytes, nanoTime, open::remove);
         this.waker = Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("watch-waker"));
         database.addChangeListener(this::wakeSoon);
         waker.scheduleWithFixedDelay(
@@ -84,7 +83,7 @@ public final class Watches implements NodeService, AutoCloseable {
     private static void attempt(Watch watch, Runnable step) {
         try {
             step.run();
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | OutOfMemoryError e) {
             LOG.error("a watch failed", e);
             watch.cancel();
         }
@@ -97,8 +96,8 @@ public final class Watches implements NodeService, AutoCloseable {
 
     /** Starts a watch. It runs until its client cancels it or receives an error. */
     void begin(Watch watch) {
-        if (open.size() >= WATCHES_MAX) {
-            watch.end(new ConsensusError.Overloaded("watches", WATCHES_MAX).asException());
+        if (open.size() >= watchesMax) {
+            watch.end(new ConsensusError.Overloaded("watches", watchesMax).asException());
             return;
         }
         open.add(watch);

@@ -3,11 +3,13 @@ package io.quorate.server.node;
 import io.micronaut.context.annotation.Bean;
 import io.micronaut.context.annotation.Factory;
 import io.quorate.api.Transport;
+import io.quorate.kv.protocol.ClientBudget;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.server.access.Gate;
-import io.quorate.server.access.UsersFile;
 import io.quorate.server.config.NodeConfig;
+import io.quorate.server.config.ProcessLimits;
+import io.quorate.server.credentials.NodeCredentials;
 import io.quorate.server.disk.DiskMonitor;
 import io.quorate.server.lifecycle.Replicated;
 import io.quorate.server.lifecycle.Standalone;
@@ -19,7 +21,6 @@ import io.quorate.server.thread.Readers;
 import io.quorate.server.thread.Scheduler;
 import jakarta.inject.Singleton;
 import java.time.Instant;
-import java.util.Optional;
 import java.util.concurrent.Executor;
 
 /**
@@ -56,23 +57,27 @@ final class NodeFactory {
     }
 
     @Singleton
-    Gate gate(NodeConfig config, Scheduler scheduler) {
-        Optional<UsersFile> users = config.clients().users().map(UsersFile::open);
-        users.ifPresent(file -> file.watch(scheduler));
-        return new Gate(users, config.admin(), Instant::now);
+    Gate gate(NodeConfig config, NodeCredentials credentials) {
+        return new Gate(credentials.users(), config.admin(), Instant::now);
+    }
+
+    @Singleton
+    ClientBudget clientBudget(NodeConfig config) {
+        return ProcessLimits.current().clientBudget(config);
     }
 
     @Singleton
     @Bean(preDestroy = "close")
-    PeerConnections connections(NodeConfig config, Scheduler scheduler) {
+    PeerConnections connections(NodeCredentials credentials, Scheduler scheduler) {
         // A thread for each new connection: a blocked disk check must not delay forwarding.
         Executor connector = task -> DaemonThreads.named("peer-connector").newThread(task).start();
         PeerConnections connections =
                 new PeerConnections(
-                        address -> PeerConnections.open(config, address),
+                        address -> PeerConnections.open(credentials.asClient(), address),
                         connector,
                         scheduler::nanoTime);
         scheduler.everyBlocking(IDLE_CONNECTIONS_PERIOD_MILLIS, connections::closeIdle);
+        credentials.onChange(connections::renew);
         return connections;
     }
 

@@ -17,6 +17,7 @@ import io.quorate.runtime.generation.Engines;
 import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.Part;
+import io.quorate.server.config.ProcessLimits;
 import io.quorate.server.repair.NodeRepair;
 import java.util.UUID;
 
@@ -52,21 +53,20 @@ record NodeParts(NodeConfig config) implements NodeRepair.Parts {
 
     @Override
     public StorageContext storageContext() {
-        return new StorageContext(
-                config.cluster(),
-                config.self(),
-                FirstEngine.of(config),
-                config.dataDirectory().resolve(NodeConfig.CONSENSUS_FOLDER),
-                Settings.of(
-                        Providers.storages().named(config.storage()),
-                        config.settingsOf(Part.STORAGE)));
+        return config.storageContext(FirstEngine.of(config));
     }
 
     @Override
     public Transport connect(UUID incarnation, String firstEngine) {
         Engines engines = Engines.onClassPath(config::engineSettings);
         TransportProvider provider = Providers.transports().named(config.transport());
-        TransportLimits limits = TransportLimits.DEFAULT;
+        TransportLimits usual = TransportLimits.DEFAULT;
+        long queueBytes = ProcessLimits.current().scaled(usual.queueBytesMax());
+        TransportLimits limits =
+                new TransportLimits(
+                        usual.payloadBytesMax(),
+                        usual.queueEnvelopesMax(),
+                        Math.max(usual.payloadBytesMax(), queueBytes));
         return provider.create(
                 new TransportContext(
                         new Handshake(

@@ -47,7 +47,7 @@ final class ClusterWatch implements NodeService {
         this.self = self;
         this.history = history;
         this.connections = connections;
-        this.tls = config.clients().asClient().tls();
+        this.tls = config.clients().tls();
         this.scheduler = scheduler;
     }
 

@@ -9,6 +9,7 @@ import io.quorate.api.HostPort;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvTls;
 import io.quorate.server.config.NodeConfig;
+import io.quorate.server.config.ProcessLimits;
 import io.quorate.server.json.Json;
 import io.quorate.server.thread.DaemonThreads;
 import java.io.IOException;
@@ -32,7 +33,7 @@ final class HttpFrontEnd implements AutoCloseable {
 
     private static final int THREADS = 4;
     private static final int WAITING_MAX = 64;
-    private static final int CONNECTIONS_MAX = 256;
+
     private static final int REQUEST_SECONDS_MAX = 10;
 
     /** How often the JDK checks for requests that have timed out. Each check wakes an idle node. */
@@ -44,7 +45,7 @@ final class HttpFrontEnd implements AutoCloseable {
         setDefault("sun.net.httpserver.maxReqTime", REQUEST_SECONDS_MAX);
         setDefault("sun.net.httpserver.maxRspTime", REQUEST_SECONDS_MAX);
         setDefault("sun.net.httpserver.timerMillis", TIMER_MILLIS);
-        setDefault("jdk.httpserver.maxConnections", CONNECTIONS_MAX);
+        setDefault("jdk.httpserver.maxConnections", ProcessLimits.current().httpConnections());
     }
 
     private final HttpServer server;
@@ -57,9 +58,9 @@ final class HttpFrontEnd implements AutoCloseable {
      *
      * @throws IllegalStateException if the node cannot listen there
      */
-    HttpFrontEnd(NodeConfig config, Responder pages) {
+    HttpFrontEnd(NodeConfig config, Optional<KvTls> clientTls, Responder pages) {
         String address = config.httpAddress();
-        Optional<KvTls> tls = config.clients().tls().filter(files -> config.httpTls());
+        Optional<KvTls> tls = clientTls.filter(files -> config.httpTls());
         HostPort listen = HostPort.findLenient(address).orElseThrow();
         this.host = listen.host();
         this.pages = pages;

@@ -1,6 +1,7 @@
 package io.quorate.server.observe;
 
 import io.quorate.server.config.NodeConfig;
+import io.quorate.server.credentials.NodeCredentials;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.status.OpenPorts;
 import jakarta.inject.Provider;
@@ -15,6 +16,7 @@ final class HttpService implements NodeService {
     private static final Logger LOG = LoggerFactory.getLogger(HttpService.class);
 
     private final NodeConfig config;
+    private final NodeCredentials credentials;
     private final Provider<Pages> pages;
     private final OpenPorts ports;
     private final RepairProbes probes;
@@ -23,8 +25,14 @@ final class HttpService implements NodeService {
     /**
      * @param pages created at the start, since the metrics describe a running node
      */
-    HttpService(NodeConfig config, Provider<Pages> pages, OpenPorts ports, RepairProbes probes) {
+    HttpService(
+            NodeConfig config,
+            NodeCredentials credentials,
+            Provider<Pages> pages,
+            OpenPorts ports,
+            RepairProbes probes) {
         this.config = config;
+        this.credentials = credentials;
         this.pages = pages;
         this.ports = ports;
         this.probes = probes;
@@ -43,7 +51,7 @@ final class HttpService implements NodeService {
         Pages created = pages.get();
         // After a repair, the probes still listen at the same address.
         probes.stop();
-        http = new HttpFrontEnd(config, created);
+        http = new HttpFrontEnd(config, credentials.tls(), created);
         ports.setHttpAddress(http.address());
         LOG.info(
                 "node {} serves its pages at {}://{}",

@@ -28,7 +28,7 @@ public final class RepairProbes {
             return;
         }
         try {
-            http = new HttpFrontEnd(config, RepairProbes::answer);
+            http = new HttpFrontEnd(config, config.clients().tls(), RepairProbes::answer);
         } catch (IllegalStateException e) {
             LOG.warn("node {} answers no probes: {}", config.self(), e.getMessage());
         }

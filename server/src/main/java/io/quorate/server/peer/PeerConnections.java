@@ -6,8 +6,10 @@ import io.quorate.kv.protocol.KvConnection;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvProtocol;
+import io.quorate.kv.protocol.KvSecurity;
 import io.quorate.kv.protocol.Reach;
 import io.quorate.server.config.NodeConfig;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The connections of this node to the client ports of other nodes, one for each address. They serve
@@ -51,6 +54,10 @@ public final class PeerConnections implements AutoCloseable {
     private final Executor connector;
     private final LongSupplier nanoTime;
     private final Map<String, Entry> byAddress = new HashMap<>();
+
+    /** Connections that take no new calls. They stay open for those in flight. */
+    private final List<Entry> retired = new ArrayList<>();
+
     private boolean closed;
 
     /**
@@ -67,9 +74,12 @@ public final class PeerConnections implements AutoCloseable {
 
     /** Opens a connection outside a pool. The other node answers its calls, and forwards none. */
     public static KvConnection open(NodeConfig config, String address) {
-        return KvProtocol.all()
-                .named(KvProtocol.DEFAULT)
-                .connectionTo(address, config.clients().asClient().forwarding());
+        return open(config.clients().asClient(), address);
+    }
+
+    /** Like {@link #open(NodeConfig, String)}, with credentials that are loaded already. */
+    public static KvConnection open(KvSecurity own, String address) {
+        return KvProtocol.all().named(KvProtocol.DEFAULT).connectionTo(address, own.forwarding());
     }
 
     /** The connection to an address. It reconnects at once if it is waiting for a retry. */
@@ -108,6 +118,12 @@ public final class PeerConnections implements AutoCloseable {
                 .thenCompose(peer -> peer.connection().call(method, request, timeoutNanos));
     }
 
+    /** Makes later calls open new connections, which present the node's new credentials. */
+    public synchronized void renew() {
+        retired.addAll(byAddress.values());
+        byAddress.clear();
+    }
+
     /** Closes the connections that were not used for a long time. May block. */
     public void closeIdle() {
         long now = nanoTime.getAsLong();
@@ -117,7 +133,11 @@ public final class PeerConnections implements AutoCloseable {
     private void closeIf(Predicate<Entry> condition) {
         List<Entry> removed;
         synchronized (this) {
-            removed = byAddress.values().stream().filter(condition).toList();
+            removed =
+                    Stream.concat(byAddress.values().stream(), retired.stream())
+                            .filter(condition)
+                            .toList();
+            retired.removeAll(removed);
             byAddress.values().removeAll(removed);
         }
         removed.forEach(entry -> entry.peer.thenAccept(Peer::close));

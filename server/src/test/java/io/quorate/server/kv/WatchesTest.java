@@ -7,6 +7,7 @@ import io.quorate.api.ConsensusError;
 import io.quorate.kv.ChangePage;
 import io.quorate.kv.ChangeQuery;
 import io.quorate.kv.KvChange;
+import io.quorate.server.config.ProcessLimits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +37,8 @@ class WatchesTest {
 
     private final FakeChanges database = new FakeChanges();
     private final AtomicLong clock = new AtomicLong();
-    private final Watches watches = new Watches(database, clock::get);
+    private final Watches watches =
+            new Watches(database, new ProcessLimits(1L << 30, 65_536, 2), clock::get);
     private final FakeClient client = new FakeClient();
 
     private static final class FakeClient implements Watch.Client {

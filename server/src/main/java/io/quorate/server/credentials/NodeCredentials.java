@@ -1,0 +1,125 @@
+package io.quorate.server.credentials;
+
+import io.quorate.api.TlsStatus;
+import io.quorate.api.support.Reloadable;
+import io.quorate.kv.protocol.KvCaller;
+import io.quorate.kv.protocol.KvSecurity;
+import io.quorate.kv.protocol.KvTls;
+import io.quorate.kv.protocol.KvToken;
+import io.quorate.kv.protocol.LoadedTls;
+import io.quorate.server.access.UsersFile;
+import io.quorate.server.config.NodeConfig;
+import io.quorate.server.lifecycle.NodeService;
+import io.quorate.server.thread.Scheduler;
+import jakarta.inject.Singleton;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The TLS files, the token and the users of the client ports, and of this node's calls to the
+ * client ports of others. Their files are checked once a second; those that cannot be used leave
+ * the previous content in use.
+ */
+@Singleton
+public final class NodeCredentials implements NodeService {
+
+    private static final Logger LOG = LoggerFactory.getLogger(NodeCredentials.class);
+    private static final long PERIOD_MILLIS = 1_000;
+
+    private final NodeConfig config;
+    private final Scheduler scheduler;
+    private final Optional<UsersFile> users;
+    private final Optional<Reloadable<LoadedTls>> tls;
+    private final Optional<Reloadable<KvToken>> token;
+    private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+
+    NodeCredentials(NodeConfig config, Scheduler scheduler) {
+        this.config = config;
+        this.scheduler = scheduler;
+        this.users = config.clients().users().map(UsersFile::open);
+        this.tls = config.clients().tls().map(KvTls::load);
+        this.token =
+                config.clients()
+                        .nodeToken()
+                        .map(
+                                file ->
+                                        new Reloadable<>(
+                                                List.of(file),
+                                                () -> KvToken.read(file),
+                                                previous -> nextToken(file, previous)));
+    }
+
+    /** A half-written token has a valid form, so only the users can tell that it is wrong. */
+    private KvToken nextToken(Path file, KvToken previous) {
+        KvToken next = KvToken.read(file);
+        if (isKnown(previous) && !isKnown(next)) {
+            throw new IllegalArgumentException(
+                    "no user in "
+                            + config.clients().users().orElseThrow()
+                            + " has the token in "
+                            + file);
+        }
+        return next;
+    }
+
+    private boolean isKnown(KvToken shown) {
+        KvCaller caller =
+                new KvCaller(Optional.empty(), Optional.empty(), Optional.of(shown), false);
+        return users.flatMap(file -> file.get().find(caller, Instant.now()).user()).isPresent();
+    }
+
+    @Override
+    public void start() {
+        if (users.isPresent() || tls.isPresent()) {
+            scheduler.everyBlocking(PERIOD_MILLIS, this::reload);
+        }
+    }
+
+    private void reload() {
+        users.ifPresent(UsersFile::reload);
+        tls.ifPresent(files -> reload(files, "new TLS files for its client ports"));
+        token.ifPresent(file -> reload(file, "a new token"));
+    }
+
+    private void reload(Reloadable<?> files, String what) {
+        if (files.reload() == Reloadable.Outcome.LOADED) {
+            LOG.info("node {} loaded {}", config.self(), what);
+            listeners.forEach(Runnable::run);
+        }
+    }
+
+    /** Runs an action after each change of {@link #asClient}. */
+    public void onChange(Runnable listener) {
+        listeners.add(listener);
+    }
+
+    /** The users; empty if every caller is admitted. */
+    public Optional<UsersFile> users() {
+        return users;
+    }
+
+    /** TLS for the client ports, which follows the files; empty for plain text. */
+    public Optional<KvTls> tls() {
+        return config.clients().tls().map(files -> files.from(tls.orElseThrow()));
+    }
+
+    /** How this node identifies itself to other nodes now, as their client. */
+    public KvSecurity asClient() {
+        return new KvSecurity(
+                tls(), token.map(Reloadable::get), config.clients().plainTokens(), false);
+    }
+
+    TlsStatus tlsStatus() {
+        return tls.map(files -> new TlsStatus(files.get().certificates(), files.problem()))
+                .orElse(TlsStatus.NONE);
+    }
+
+    Optional<String> tokenProblem() {
+        return token.flatMap(Reloadable::problem);
+    }
+}
