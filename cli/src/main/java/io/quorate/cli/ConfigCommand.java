@@ -6,11 +6,13 @@ import io.quorate.cli.command.BaseCommand;
 import io.quorate.cli.command.ConfigFiles;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.UsageException;
+import io.quorate.cli.command.Warning;
 import io.quorate.cli.local.ConvertedConfig;
 import io.quorate.server.config.Config;
 import io.quorate.server.config.ConfigReader;
 import io.quorate.server.config.ConfigReference;
 import io.quorate.server.config.Mistake;
+import io.quorate.server.config.NodeFiles;
 import io.quorate.server.json.Json;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -53,7 +55,8 @@ final class ConfigCommand extends BaseCommand {
             mixinStandardHelpOptions = true,
             description = {
                 "Reads a config as a node would, and prints every mistake.",
-                "With --node it also reads the certificates, keys, tokens and users of that member."
+                "With --node it also checks the certificates, keys, tokens and users of that member.",
+                "It warns of certificates that expire within 30 days, in all files that it can read."
             },
             footer = {
                 "  quorate config check quorate.toml --set consensus.engine=mock",
@@ -82,19 +85,24 @@ final class ConfigCommand extends BaseCommand {
         List<NodeId> nodes =
                 options.isNodeGiven() ? options.node(config).stream().toList() : List.of();
         List<Mistake> mistakes = ConfigFiles.mistakes(config, nodes);
+        List<String> warnings = new ArrayList<>(config.warnings());
         if (mistakes.isEmpty()) {
             nodes.forEach(node -> ConfigFiles.nodeConfig(config, node));
+            warnings.addAll(NodeFiles.warnings(config, nodes.isEmpty() ? allNodes(config) : nodes));
         }
         if (convert && mistakes.isEmpty()) {
-            ConfigFiles.printWarnings(config.warnings(), err());
+            if (json) {
+                Warning.print(err(), "--json has no effect with --convert, which prints TOML");
+            }
+            ConfigFiles.printWarnings(warnings, err());
             out().print(new ConvertedConfig(config, read));
             return ExitCode.DONE;
         }
         if (json) {
-            out().println(asJson(config, mistakes));
+            out().println(asJson(config, mistakes, warnings));
         } else {
             mistakes.forEach(mistake -> out().println("mistake: " + mistake));
-            ConfigFiles.printWarnings(config.warnings(), out());
+            ConfigFiles.printWarnings(warnings, out());
             if (mistakes.isEmpty()) {
                 out().println("the config has no mistakes");
             }
@@ -124,6 +132,9 @@ final class ConfigCommand extends BaseCommand {
         } else {
             settings.forEach((key, setting) -> print(out(), key, setting));
         }
+        if (settings.isEmpty()) {
+            err().println("quorate: no key starts with '" + prefix + "'");
+        }
         return settings.isEmpty() ? ExitCode.FAILED : ExitCode.DONE;
     }
 
@@ -139,6 +150,13 @@ final class ConfigCommand extends BaseCommand {
     int reference() {
         out().print(new ConfigReference().markdown());
         return ExitCode.DONE;
+    }
+
+    /** The members; a standalone node need not be listed. */
+    private static List<NodeId> allNodes(Config config) {
+        return config.members().isEmpty()
+                ? List.of(NodeId.of(1))
+                : config.members().stream().map(Config.MemberConfig::id).toList();
     }
 
     private static void print(PrintWriter out, String key, Setting setting) {
@@ -158,7 +176,7 @@ final class ConfigCommand extends BaseCommand {
                 .put("description", setting.description());
     }
 
-    private static Json asJson(Config config, List<Mistake> found) {
+    private static Json asJson(Config config, List<Mistake> found, List<String> warnings) {
         List<Json> mistakes = new ArrayList<>();
         for (Mistake mistake : found) {
             mistakes.add(
@@ -171,7 +189,7 @@ final class ConfigCommand extends BaseCommand {
         config.values().forEach(values::put);
         return new Json()
                 .put("mistakes", mistakes)
-                .put("warnings", List.copyOf(config.warnings()))
+                .put("warnings", List.copyOf(warnings))
                 .put("values", values);
     }
 }

@@ -52,6 +52,7 @@ public final class Main extends BaseCommand implements Subcommands.Group {
                 .with("serve", ServeCommand.class)
                 .with("config", ConfigCommand.class)
                 .with("token", TokenCommand.class)
+                .with("tls", TlsCommand.class)
                 .with("wal", WalCommand.class)
                 .with("completion", CompletionCommand.class)
                 .with("manual", ManualCommand.class)

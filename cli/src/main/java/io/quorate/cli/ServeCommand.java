@@ -11,6 +11,7 @@ import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.Terminal;
 import io.quorate.cli.command.TypedName;
 import io.quorate.cli.command.UsageException;
+import io.quorate.cli.local.ClusterFolder;
 import io.quorate.cli.local.ExitReason;
 import io.quorate.kv.protocol.KvFrontEndProvider;
 import io.quorate.server.config.ClientProtocols;
@@ -18,11 +19,13 @@ import io.quorate.server.config.Config;
 import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.LogConfig;
 import io.quorate.server.config.NodeConfig;
+import io.quorate.server.config.NodeFiles;
 import io.quorate.server.config.NodeFolder;
 import io.quorate.server.config.ShellWord;
 import io.quorate.server.log.Logging;
 import io.quorate.server.node.Node;
 import io.quorate.server.node.NodeRebuild;
+import io.quorate.server.node.NodeRejoin;
 import io.quorate.server.node.NodeStop;
 import io.quorate.server.node.RecoveryAdvice;
 import java.io.IOException;
@@ -61,9 +64,13 @@ final class ServeCommand extends BaseCommand {
             })
     private boolean rebuild;
 
+    private boolean hasRejoined;
+
     @Override
     public Integer call() throws IOException, InterruptedException {
-        try (ExitReason reason = ExitReason.open()) {
+        try (ExitReason reason = ExitReason.open();
+                OutOfMemoryExit onError = new OutOfMemoryExit(reason, err())) {
+            onError.install();
             try {
                 return serve(nodeConfig(), reason);
             } catch (RuntimeException e) {
@@ -82,6 +89,7 @@ final class ServeCommand extends BaseCommand {
                                 () -> new UsageException("which member is this? pass --node N"));
         ConfigFiles.printWarnings(given.warnings(), err());
         ConfigFiles.refuse(ConfigFiles.mistakes(given, List.of(self)));
+        ConfigFiles.printWarnings(NodeFiles.warnings(given, List.of(self)), err());
         NodeConfig config = ConfigFiles.nodeConfig(given, self);
         requireNetworkTransport(config);
         requireFinishedRestore(config);
@@ -90,20 +98,44 @@ final class ServeCommand extends BaseCommand {
     }
 
     private int serve(NodeConfig config, ExitReason reason) throws InterruptedException {
-        RecoveryAdvice advice = new RecoveryAdvice(config, options.serveCommand(config.self()));
+        RecoveryAdvice advice =
+                new RecoveryAdvice(config, options.serveCommand(config.self()), folderOfUp(config));
         try {
-            if (rebuild) {
+            if (rebuild && !hasRejoined) {
                 rebuild(config);
             }
             ListenAddresses.await(config, ListenAddresses.TIMEOUT, err()::println);
+            new NodeRejoin(config).beforeStart();
             return runUntilStopped(config, advice, reason);
         } catch (ConsensusException e) {
+            if (NodeRejoin.helpsAfter(e.error()) && rejoins(config)) {
+                return serve(config, reason);
+            }
             if (new NodeStop(e.error()).restartHelps()) {
                 throw new ConsensusException(advice.addedTo(e.error()), e);
             }
             printExit(reason, "", advice.message(e.error()));
             return ExitCode.NEEDS_OPERATOR;
         }
+    }
+
+    /** The folder of the cluster, if {@code quorate up} has started this node. */
+    private Optional<Path> folderOfUp(NodeConfig config) {
+        return options.file()
+                .map(file -> new ClusterFolder(file.toAbsolutePath().resolveSibling("")))
+                .filter(folder -> Files.exists(folder.log(config.self())))
+                .map(ClusterFolder::path);
+    }
+
+    /**
+     * Gives a learner that has lost data a new storage; only once, since its disk may be broken.
+     */
+    private boolean rejoins(NodeConfig config) throws InterruptedException {
+        if (hasRejoined) {
+            return false;
+        }
+        hasRejoined = new NodeRejoin(config).join();
+        return hasRejoined;
     }
 
     private void rebuild(NodeConfig config) {
@@ -116,7 +148,8 @@ final class ServeCommand extends BaseCommand {
     }
 
     /** Runs the node, and restarts it to repair damaged files, unless its disk keeps failing. */
-    private int runUntilStopped(NodeConfig config, RecoveryAdvice advice, ExitReason reason) {
+    private int runUntilStopped(NodeConfig config, RecoveryAdvice advice, ExitReason reason)
+            throws InterruptedException {
         NodeProcess process = start(config);
         ArrayDeque<Long> restarts = new ArrayDeque<>();
         while (process.closesForRepair()) {
@@ -134,6 +167,12 @@ final class ServeCommand extends BaseCommand {
             process = new NodeProcess(Node.start(config), err());
         }
         NodeStop stop = process.awaitStop();
+        if (NodeRejoin.helpsAfter(stop.error())) {
+            process.close();
+            if (rejoins(config)) {
+                return runUntilStopped(config, advice, reason);
+            }
+        }
         String stopped = stop.restartHelps() ? " has stopped, start it again: " : " has stopped: ";
         printExit(reason, "node " + config.self() + stopped, advice.message(stop.error()));
         process.close();

@@ -26,6 +26,8 @@ class OptionCombinationsTest {
                     config check FILE --protocol thrift | warning: --protocol thrift has no effect
                     config check FILE --config DIR/other | quorate: both
                     config check FILE --set log.level=warn --set log.level=info | warning: --set log.level is given twice
+                    config check FILE --convert --json | warning: --json has no effect with --convert
+                    config keys nosuch | quorate: no key starts with 'nosuch'
                     wal inspect DIR --records=-1 | quorate: --records -1 is negative
                     demo --ops 0 --kill-leader --engine none | warning: --kill-leader has no effect with --ops 0
                     demo --engine raft --set consensus.engine=none | warning: --engine has no effect with --set

@@ -159,7 +159,7 @@ public final class CertificateAuthority {
         }
     }
 
-    private static String pem(Object what) throws IOException {
+    static String pem(Object what) throws IOException {
         StringWriter text = new StringWriter();
         try (JcaPEMWriter pem = new JcaPEMWriter(text)) {
             pem.writeObject(what);

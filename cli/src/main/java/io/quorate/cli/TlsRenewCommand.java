@@ -1,0 +1,159 @@
+package io.quorate.cli;
+
+import io.quorate.api.HostPort;
+import io.quorate.api.NodeId;
+import io.quorate.api.Providers;
+import io.quorate.api.Settings;
+import io.quorate.api.TransportProvider;
+import io.quorate.cli.command.Amount;
+import io.quorate.cli.command.ExitCode;
+import io.quorate.cli.command.JsonCommand;
+import io.quorate.cli.command.UsageException;
+import io.quorate.cli.local.ClusterFolder;
+import io.quorate.cli.tls.Renewal;
+import io.quorate.server.config.NodeConfig;
+import io.quorate.server.config.NodeConfigs;
+import io.quorate.server.config.Part;
+import io.quorate.server.json.Json;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.time.Duration;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code quorate tls renew}. */
+@Command(
+        name = "renew",
+        description = {
+            "Replaces the certificates of a cluster's folder, while its nodes run or not.",
+            "The key of their authority was never stored, so a new authority replaces it in tls/ca.crt."
+                    + " Clients with a copy of that file need the new one: use --prepare first, hand it out,"
+                    + " and then renew. Repeat the command if it was cut short."
+        },
+        footer = {
+            "  quorate tls renew",
+            "  quorate tls renew --dir my-cluster --prepare --days 825"
+        })
+final class TlsRenewCommand extends JsonCommand {
+
+    private static final String RELOAD = "tls_reload";
+    private static final int DAYS = 3_650;
+    private static final int DAYS_MAX = 36_500;
+
+    /** Covers the interval at which the client ports check their files, and a slow reload. */
+    private static final Duration RELOAD_MARGIN = Duration.ofSeconds(2);
+
+    @Mixin private FolderOption option = new FolderOption();
+
+    @Option(
+            names = "--days",
+            paramLabel = "N",
+            description = "Days until the new certificates expire (default: " + DAYS + ").")
+    private @Nullable Integer days;
+
+    @Option(
+            names = "--prepare",
+            description = "Only adds the new authority to tls/ca.crt. The next renewal uses it.")
+    private boolean prepare;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        ClusterFolder folder = option.folder();
+        if (!folder.hasConfig()) {
+            throw new UsageException("there is no cluster in " + folder.path());
+        }
+        if (days != null && (days < 1 || days > DAYS_MAX)) {
+            throw new UsageException("--days is not from 1 to " + DAYS_MAX);
+        }
+        LocalCluster cluster = LocalCluster.read(folder);
+        return folder.exclusively(() -> renew(cluster, new Renewal(folder.path().resolve("tls"))));
+    }
+
+    private int renew(LocalCluster cluster, Renewal renewal)
+            throws IOException, InterruptedException {
+        int count = renewal.renewable().size();
+        if (count == 0) {
+            throw new UsageException(
+                    cluster.folder().path()
+                            + " has no certificates that 'quorate init' has created; renew others at their authority, and replace their files");
+        }
+        if (days != null && renewal.isPrepared()) {
+            throw new UsageException(
+                    "certificates until "
+                            + renewal.notAfter()
+                            + " are prepared already: leave out --days");
+        }
+        renewal.prepare(cluster.name(), Duration.ofDays(days == null ? DAYS : days));
+        Instant notAfter = renewal.notAfter();
+        if (!prepare) {
+            awaitReload(cluster, "trust the new authority");
+            renewal.install();
+            awaitReload(cluster, "present their new certificates");
+            renewal.finish();
+        }
+        Json result =
+                new Json()
+                        .put("certificates", count)
+                        .put("expires", notAfter.toString())
+                        .put("authorities", renewal.authorities())
+                        .put("state", prepare ? "prepared" : "renewed");
+        report(
+                result,
+                () ->
+                        print(
+                                renewal,
+                                Amount.of(count, "certificates") + ", valid until " + notAfter));
+        return ExitCode.DONE;
+    }
+
+    private void print(Renewal renewal, String certificates) {
+        out().println((prepare ? "prepared " : "renewed ") + certificates);
+        out().println("give " + renewal.authorities() + " to all who have a copy of it");
+        if (prepare) {
+            printHint("then: quorate tls renew" + option.again());
+        }
+    }
+
+    /**
+     * Waits until running nodes have checked their files. Their certificates may have expired, so
+     * they cannot be asked.
+     */
+    private void awaitReload(LocalCluster cluster, String effect) throws InterruptedException {
+        for (NodeId node : cluster.endpoints().keySet()) {
+            if (isListening(cluster.endpoint(node))) {
+                Duration wait =
+                        peerReload(NodeConfigs.of(cluster.config(), node)).plus(RELOAD_MARGIN);
+                err().println(
+                                "waiting "
+                                        + wait.toSeconds()
+                                        + " s for the running nodes to "
+                                        + effect);
+                Thread.sleep(wait.toMillis());
+                return;
+            }
+        }
+    }
+
+    private static boolean isListening(String endpoint) {
+        HostPort address = HostPort.parse(endpoint);
+        try (Socket socket = new Socket()) {
+            socket.connect(
+                    new InetSocketAddress(address.host(), address.port()),
+                    (int) RELOAD_MARGIN.toMillis());
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private static Duration peerReload(NodeConfig config) {
+        TransportProvider transport = Providers.transports().named(config.transport());
+        return transport.settings().stream().anyMatch(setting -> setting.key().equals(RELOAD))
+                ? Settings.of(transport, config.settingsOf(Part.TRANSPORT)).duration(RELOAD)
+                : Duration.ZERO;
+    }
+}

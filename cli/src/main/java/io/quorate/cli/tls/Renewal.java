@@ -1,0 +1,175 @@
+package io.quorate.cli.tls;
+
+import io.quorate.api.CertificateValidity;
+import io.quorate.api.PemFiles;
+import io.quorate.api.support.DurableFiles;
+import io.quorate.server.config.CertificateRenewal;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.CertificateParsingException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import org.bouncycastle.asn1.x509.GeneralName;
+
+/**
+ * Replaces the certificates in the folder {@code tls} of a cluster. Their authority's key is gone,
+ * so a new authority signs the new ones, and the files change in three steps: {@link #prepare},
+ * {@link #install} and {@link #finish}. Nodes that are one step apart accept each other.
+ *
+ * <p>The new files wait in {@code tls/next} until the end, so a renewal that was cut short can be
+ * repeated, and keeps its authority.
+ */
+public final class Renewal {
+
+    private static final String AUTHORITIES = "ca.crt";
+
+    private final Path folder;
+    private final Path next;
+
+    /** Holds {@link #next} while that is incomplete. */
+    private final Path draft;
+
+    public Renewal(Path folder) {
+        this.folder = folder;
+        this.next = folder.resolve("next");
+        this.draft = folder.resolve("next.tmp");
+    }
+
+    /** The file with the authorities that nodes and clients trust. */
+    public Path authorities() {
+        return folder.resolve(AUTHORITIES);
+    }
+
+    /** The certificates of nodes that an authority of Quorate has signed. */
+    public List<Path> renewable() throws IOException {
+        return certificatesIn(folder).stream().filter(file -> isOwn(first(file))).toList();
+    }
+
+    /** Whether an earlier renewal has created the new files already. */
+    public boolean isPrepared() {
+        return Files.isDirectory(next);
+    }
+
+    /** Creates the new files unless they exist, and adds their authority to the trusted ones. */
+    public void prepare(String cluster, Duration validity) throws IOException {
+        if (!isPrepared()) {
+            deleteDraft();
+            DurableFiles.createDirectories(draft);
+            CertificateAuthority authority =
+                    new CertificateAuthority(
+                            "quorate " + cluster + " " + Instant.now().getEpochSecond(), validity);
+            authority.writeTo(draft.resolve(AUTHORITIES));
+            for (Path file : renewable()) {
+                X509Certificate old = first(file);
+                Path copy = draft.resolve(file.getFileName());
+                authority.issue(
+                        copy,
+                        keyOf(copy),
+                        names(old, GeneralName.uniformResourceIdentifier).get(0),
+                        names(old, GeneralName.dNSName, GeneralName.iPAddress));
+            }
+            DurableFiles.move(draft, next);
+        }
+        trust(
+                Stream.concat(
+                        Stream.of(newAuthority()), PemFiles.certificates(authorities()).stream()));
+    }
+
+    /** When the new certificates expire. */
+    public Instant notAfter() {
+        return newAuthority().getNotAfter().toInstant();
+    }
+
+    /** Replaces the certificates and keys of the nodes. */
+    public void install() throws IOException {
+        for (Path file : certificatesIn(next)) {
+            Path target = folder.resolve(file.getFileName());
+            Path key = next.resolve("key.tmp");
+            Files.deleteIfExists(key);
+            SecretFiles.write(key, Files.readString(keyOf(file)));
+            DurableFiles.move(key, keyOf(target));
+            DurableFiles.write(target, Files.readString(file));
+        }
+    }
+
+    /** Stops trusting the old authorities of Quorate. Those that an operator has added stay. */
+    public void finish() throws IOException {
+        List<X509Certificate> inUse = certificatesIn(folder).stream().map(Renewal::first).toList();
+        trust(
+                PemFiles.certificates(authorities()).stream()
+                        .filter(
+                                each ->
+                                        !isOwn(each)
+                                                || inUse.stream()
+                                                        .anyMatch(
+                                                                own ->
+                                                                        CertificateValidity.signs(
+                                                                                each, own))));
+        deleteDraft();
+        DurableFiles.move(next, draft);
+        deleteDraft();
+    }
+
+    private void trust(Stream<X509Certificate> authorities) throws IOException {
+        StringBuilder text = new StringBuilder();
+        for (X509Certificate authority : authorities.distinct().toList()) {
+            text.append(CertificateAuthority.pem(authority));
+        }
+        DurableFiles.write(authorities(), text.toString());
+    }
+
+    private void deleteDraft() throws IOException {
+        for (Path file : filesIn(draft)) {
+            Files.delete(file);
+        }
+        Files.deleteIfExists(draft);
+    }
+
+    private X509Certificate newAuthority() {
+        return first(next.resolve(AUTHORITIES));
+    }
+
+    private static List<Path> certificatesIn(Path directory) throws IOException {
+        return filesIn(directory).stream()
+                .filter(file -> file.getFileName().toString().matches("[0-9]+[.]crt"))
+                .toList();
+    }
+
+    private static List<Path> filesIn(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.sorted().toList();
+        }
+    }
+
+    private static Path keyOf(Path certificate) {
+        return certificate.resolveSibling(
+                certificate.getFileName().toString().replace(".crt", ".key"));
+    }
+
+    private static X509Certificate first(Path file) {
+        return PemFiles.certificates(file).get(0);
+    }
+
+    private static boolean isOwn(X509Certificate certificate) {
+        return CertificateRenewal.isOwnIssuer(certificate.getIssuerX500Principal().getName());
+    }
+
+    private static List<String> names(X509Certificate certificate, Integer... types)
+            throws IOException {
+        try {
+            return certificate.getSubjectAlternativeNames().stream()
+                    .filter(name -> List.of(types).contains(name.get(0)))
+                    .map(name -> name.get(1).toString())
+                    .toList();
+        } catch (CertificateParsingException e) {
+            throw new IOException("the names in a certificate cannot be read", e);
+        }
+    }
+}
