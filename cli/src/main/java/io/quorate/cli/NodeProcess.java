@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Ties a node to the lifetime of this process. The node is closed before the process exits, and the
@@ -20,12 +21,15 @@ final class NodeProcess {
     /** Enough time to transfer leadership and to close, unless a part of the node hangs. */
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(20);
 
+    private static final Runnable NOTHING = () -> {};
+
     private final Node node;
     private final NodeId self;
 
     private final PrintWriter err;
     private final BoundedClose close;
     private final Thread hook;
+    private final AtomicReference<Runnable> lastWords = new AtomicReference<>(NOTHING);
 
     /** Installs a shutdown hook that closes the node. */
     NodeProcess(Node node, PrintWriter err) {
@@ -39,16 +43,20 @@ final class NodeProcess {
     }
 
     /**
-     * Waits until the node has stopped. Closes it if the cause is damage that a restart repairs.
+     * Waits until the node has stopped. Closes it if a restart continues: after damage that it
+     * repairs, or when the store must be reopened after a full disk.
      *
      * @return whether to start the node again in this process
      */
-    boolean closesForRepair() {
+    boolean closesForRestart() {
         ConsensusError error = awaitStop().error();
-        if (!(error instanceof ConsensusError.Corrupt) || !NodeRepair.isOn(node.config())) {
+        if (error instanceof ConsensusError.DiskFull) {
+            err.println("node " + self + " closes to reopen its store: " + error.message());
+        } else if (hasFoundDamage() && NodeRepair.isOn(node.config())) {
+            err.println("node " + self + " closes to repair its files: " + error.message());
+        } else {
             return false;
         }
-        err.println("node " + self + " closes to repair its files: " + error.message());
         close.await();
         try {
             return Runtime.getRuntime().removeShutdownHook(hook);
@@ -57,14 +65,25 @@ final class NodeProcess {
         }
     }
 
+    /** Waits until the node has stopped, and returns whether damage was the cause. */
+    boolean hasFoundDamage() {
+        return awaitStop().error() instanceof ConsensusError.Corrupt;
+    }
+
     /** Waits until the node has stopped permanently. */
     NodeStop awaitStop() {
         return node.stopped().toCompletableFuture().join();
     }
 
-    /** Closes the node, and kills this process if that hangs. */
-    void close() {
+    /**
+     * Closes the node, and kills this process if that hangs.
+     *
+     * @param print prints the last line of the process, after the lines of closing
+     */
+    void closeAndThen(Runnable print) {
+        lastWords.set(print);
         close.await();
+        lastWords.getAndSet(NOTHING).run();
     }
 
     private void onCloseFailure(Throwable failure) {
@@ -72,6 +91,7 @@ final class NodeProcess {
             err.printf(
                     "node %s has not closed within %s s: its process is killed%n",
                     self, CLOSE_TIMEOUT.toSeconds());
+            lastWords.getAndSet(NOTHING).run();
             kill();
         } else {
             err.println("node " + self + " could not close: " + CommandRunner.message(failure));

@@ -152,10 +152,12 @@ final class ServeCommand extends BaseCommand {
             throws InterruptedException {
         NodeProcess process = start(config);
         ArrayDeque<Long> restarts = new ArrayDeque<>();
-        while (process.closesForRepair()) {
+        while (process.closesForRestart()) {
             long now = System.nanoTime();
             restarts.removeIf(at -> now - at > Duration.ofHours(1).toNanos());
-            restarts.add(now);
+            if (process.hasFoundDamage()) {
+                restarts.add(now);
+            }
             if (restarts.size() > REPAIRS_PER_HOUR_MAX) {
                 printExit(
                         reason,
@@ -168,14 +170,14 @@ final class ServeCommand extends BaseCommand {
         }
         NodeStop stop = process.awaitStop();
         if (NodeRejoin.helpsAfter(stop.error())) {
-            process.close();
+            process.closeAndThen(() -> {});
             if (rejoins(config)) {
                 return runUntilStopped(config, advice, reason);
             }
         }
         String stopped = stop.restartHelps() ? " has stopped, start it again: " : " has stopped: ";
-        printExit(reason, "node " + config.self() + stopped, advice.message(stop.error()));
-        process.close();
+        String message = advice.message(stop.error());
+        process.closeAndThen(() -> printExit(reason, "node " + config.self() + stopped, message));
         return stop.restartHelps() ? ExitCode.STOPPED : ExitCode.NEEDS_OPERATOR;
     }
 

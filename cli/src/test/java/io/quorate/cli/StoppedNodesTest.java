@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +42,9 @@ class StoppedNodesTest {
         for (int broken : List.of(leader, leader % 3 + 1)) {
             done("kv", "put", "key" + broken, "value");
             breakDisk(broken);
+            assertThat(Files.readAllLines(Path.of(folder(), "log", "node-" + broken + ".log")))
+                    .last(InstanceOfAssertFactories.STRING)
+                    .contains("has stopped, start it again: storage failed");
 
             Cli up = done("up", "--json");
             assertThat(up.err())
