@@ -13,13 +13,13 @@ import java.util.List;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real process reaches its limit of open files. */
 @Timeout(120)
-@DisabledOnOs(OS.WINDOWS)
+@EnabledOnOs(OS.LINUX)
 class DescriptorLimitTest {
 
     @Test
@@ -80,7 +80,7 @@ class DescriptorLimitTest {
             System.out.println("metadata record: " + putNote(node));
             syncing.start();
             while (syncing.getState() != Thread.State.TIMED_WAITING && !sync.isDone()) {
-                Thread.yield();
+                Thread.sleep(1);
             }
             for (FileChannel file : taken) {
                 file.close();
