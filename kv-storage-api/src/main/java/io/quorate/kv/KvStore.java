@@ -167,4 +167,14 @@ public interface KvStore extends AutoCloseable {
     default long scrub() {
         return 0;
     }
+
+    /**
+     * Tries to resume writes that a full disk has paused. A server calls this once a second on a
+     * separate thread, and reports its disk as full while the pause lasts.
+     *
+     * @return empty if this store can write its files
+     */
+    default Optional<WritePause> resumeWrites() {
+        return Optional.empty();
+    }
 }

@@ -4,6 +4,8 @@ import io.quorate.api.Bytes;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.RocksDBException;
 
 /**
  * Entries to be written atomically, encoded in the format of RocksDB's {@code WriteBatch}. They are
@@ -92,5 +94,41 @@ final class Batch {
     byte[] encode() {
         ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).putInt(COUNT_AT, count);
         return Arrays.copyOf(bytes, size);
+    }
+
+    /** Receives the entries of a batch. */
+    interface Visitor {
+        /**
+         * @param value null for a deletion
+         */
+        void entry(int family, byte[] key, byte @Nullable [] value) throws RocksDBException;
+    }
+
+    /** Decodes the entries, in their order. */
+    void forEach(Visitor visitor) throws RocksDBException {
+        ByteBuffer in = ByteBuffer.wrap(bytes, HEADER_BYTES, size - HEADER_BYTES);
+        while (in.hasRemaining()) {
+            byte tag = in.get();
+            int family = tag >= IN_FAMILY ? readNumber(in) : 0;
+            byte[] key = readPart(in);
+            visitor.entry(family, key, tag % IN_FAMILY == PUT ? readPart(in) : null);
+        }
+    }
+
+    private static byte[] readPart(ByteBuffer in) {
+        byte[] part = new byte[readNumber(in)];
+        in.get(part);
+        return part;
+    }
+
+    private static int readNumber(ByteBuffer in) {
+        int number = 0;
+        for (int shift = 0; ; shift += 7) {
+            byte next = in.get();
+            number |= (next & 0x7f) << shift;
+            if (next >= 0) {
+                return number;
+            }
+        }
     }
 }

@@ -28,7 +28,8 @@ record Catalog(long position, Map<String, Long> ids) {
     /**
      * Reads the metadata of a database.
      *
-     * @throws IOException if this store did not create the database, or a newer version did
+     * @throws ForeignDatabaseException if this store did not create the database, or a newer
+     *     version did
      */
     static Catalog read(NativeDatabase db) throws IOException {
         requireKnownFormat(db);
@@ -58,17 +59,13 @@ record Catalog(long position, Map<String, Long> ids) {
     private static void requireKnownFormat(NativeDatabase db) throws IOException {
         byte[] stored = db.get(db.system(), FORMAT_KEY);
         if (stored == null) {
-            throw new IOException(
-                    "the database " + db.directory() + " was not created by this store");
+            throw db.isEmpty(db.system()) || db.get(db.system(), POSITION_KEY) != null
+                    ? new DamagedDatabaseException(db.directory(), "has lost its catalog", null)
+                    : new ForeignDatabaseException(db.directory(), "was not created by this store");
         }
         long format = number(db, stored);
         if (format != FORMAT) {
-            throw new IOException(
-                    "the database "
-                            + db.directory()
-                            + " has format "
-                            + format
-                            + ", which is not known here");
+            throw new ForeignDatabaseException(db.directory(), "has format " + format);
         }
     }
 

@@ -1,8 +1,6 @@
 package io.quorate.kv.rocksdb;
 
 import java.io.IOException;
-import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -11,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyHandle;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,13 +23,14 @@ import org.slf4j.LoggerFactory;
  */
 final class Database {
 
-    /** Spare families are created ahead of use, at most one for this many existing ones. */
-    private static final int SPARE_PART = 8;
-
     private static final Logger LOG = LoggerFactory.getLogger(Database.class);
 
     private final NativeDatabase db;
-    private final boolean logged;
+
+    /** Null unless the database keeps its own log. */
+    private final @Nullable WriteTrail trail;
+
+    private final SpareFamilies spares;
     private final Set<PinnedView> views = Collections.newSetFromMap(new IdentityHashMap<>());
 
     /** The subset of {@link #views} that is aborted when this database is replaced. */
@@ -40,22 +39,20 @@ final class Database {
     /** Replaced as a whole, never modified. */
     private volatile TreeMap<String, Family> families;
 
-    /** The position of the last operation in the database. */
+    /** The position of the last operation in the database, or in its backlog. */
     private volatile long position;
+
+    /** The position of the last operation that RocksDB has accepted. */
+    private volatile long acceptedPosition;
+
+    /** Set, changed and removed only while no query runs. */
+    private volatile @Nullable Backlog backlog;
+
+    /** Why the database was opened read-only on a full disk; null if it takes writes. */
+    private volatile @Nullable StoreFullException readOnlyCause;
 
     /** No crash rolls the database back below this position. */
     private volatile long durablePosition;
-
-    /** No family of RocksDB has this id or a larger one. */
-    private long nextId;
-
-    /** Families of RocksDB that have no name yet. */
-    private final ArrayDeque<Spare> spare = new ArrayDeque<>();
-
-    /** The spare families that the write in progress has taken. */
-    private final List<Spare> taken = new ArrayList<>();
-
-    private record Spare(long id, ColumnFamilyHandle handle) {}
 
     /**
      * Dropped families that a crash may bring back or that a view still reads, each with the
@@ -67,79 +64,48 @@ final class Database {
     private boolean retired;
     private Runnable whenClosed = () -> {};
 
-    /** Takes over an open database whose data is all durable. */
-    Database(
+    private Database(
             NativeDatabase db,
-            boolean logged,
+            @Nullable WriteTrail trail,
             TreeMap<String, Family> families,
-            long position,
-            long nextId) {
+            long position) {
         this.db = db;
-        this.logged = logged;
+        this.trail = trail;
+        this.spares = new SpareFamilies(db, families.values());
         this.families = families;
         this.position = position;
+        this.acceptedPosition = position;
         this.durablePosition = position;
-        this.nextId = nextId;
     }
 
-    /** Opens a database as the last process left it. */
-    static Database open(Path directory, RocksTuning tuning) throws IOException {
-        return open(NativeDatabase.open(directory, tuning), tuning, true);
-    }
-
-    /** Opens a database read-only. */
-    static Database openReadOnly(Path directory, RocksTuning tuning) throws IOException {
-        return open(NativeDatabase.openReadOnly(directory, tuning), tuning, false);
-    }
-
-    private static Database open(NativeDatabase db, RocksTuning tuning, boolean writes)
+    /**
+     * Takes over an open database whose data is all durable.
+     *
+     * @throws DamagedDatabaseException if it keeps a log, and has lost writes
+     */
+    static Database of(
+            NativeDatabase db, RocksTuning tuning, TreeMap<String, Family> families, long position)
             throws IOException {
-        try {
-            return read(db, tuning, writes);
-        } catch (IOException | RuntimeException e) {
-            db.close();
-            throw e;
-        }
+        return new Database(
+                db, tuning.logged() ? WriteTrail.check(db, position) : null, families, position);
     }
 
-    private static Database read(NativeDatabase db, RocksTuning tuning, boolean writes)
-            throws IOException {
-        Catalog catalog = Catalog.read(db);
-        Map<String, ColumnFamilyHandle> unclaimed = new TreeMap<>(db.found());
-        TreeMap<String, Family> families = new TreeMap<>();
-        long nextId = 0;
-        for (Map.Entry<String, Long> entry : catalog.ids().entrySet()) {
-            long id = entry.getValue();
-            ColumnFamilyHandle handle = unclaimed.remove(Family.nativeName(id));
-            if (handle == null) {
-                throw new DamagedDatabaseException(
-                        db.directory(),
-                        "is damaged: column family '" + entry.getKey() + "' is missing",
-                        null);
-            }
-            families.put(entry.getKey(), new Family(entry.getKey(), id, handle));
-            nextId = Math.max(nextId, id + 1);
-        }
-        requireOwnFamilies(db, unclaimed);
-        if (writes) {
-            // Spare families, and those whose creation or removal was interrupted by a crash.
-            db.dropFamilies(List.copyOf(unclaimed.values()));
-        }
-        return new Database(db, tuning.logged(), families, catalog.position(), nextId);
+    /** Makes all writes to RocksDB fail, since a full disk allowed only a read-only opening. */
+    void markReadOnly(StoreFullException cause) {
+        readOnlyCause = cause;
     }
 
-    private static void requireOwnFamilies(
-            NativeDatabase db, Map<String, ColumnFamilyHandle> unclaimed) throws IOException {
-        for (String name : unclaimed.keySet()) {
-            if (!Family.isNativeName(name)) {
-                throw new IOException(
-                        "the database "
-                                + db.directory()
-                                + " holds a column family '"
-                                + name
-                                + "' that this store did not create");
-            }
-        }
+    @Nullable StoreFullException readOnlyCause() {
+        return readOnlyCause;
+    }
+
+    /** What queries read. Valid only while the lock for queries is held, or writes are kept out. */
+    Contents contents() {
+        return new Contents(db, backlog);
+    }
+
+    SpareFamilies spareFamilies() {
+        return spares;
     }
 
     NativeDatabase rocks() {
@@ -156,51 +122,105 @@ final class Database {
 
     /** Creates a family in RocksDB. It is not part of the store until the catalog names it. */
     Family newFamily(String name) throws IOException {
-        if (spare.isEmpty()) {
-            createSpareFamilies();
+        if (spares.isEmpty()) {
+            requireWritable();
+            if (trail == null && !db.hasSpaceForFamilies()) {
+                throw new StoreFullException(
+                        "the database "
+                                + db.directory()
+                                + " has too little free space for another column family",
+                        null);
+            }
+            spares.create(families.size());
         }
-        Spare next = spare.removeFirst();
-        taken.add(next);
-        return new Family(name, next.id(), next.handle());
+        return spares.take(name);
     }
 
-    private void createSpareFamilies() throws IOException {
-        if (!logged) {
-            db.requireSpaceForFamilies();
+    private void requireWritable() throws StoreFullException {
+        StoreFullException cause = readOnlyCause;
+        if (cause != null) {
+            throw new StoreFullException(String.valueOf(cause.getMessage()), cause);
         }
-        // Each call rewrites the options of all families, so create more at once as their number
-        // grows.
-        int count = 1 + families.size() / SPARE_PART;
-        long id = nextId;
-        // Advance first: after a failure the families may exist until the next start, so their ids
-        // must not be reused.
-        nextId += count;
-        List<String> names = LongStream.range(id, nextId).mapToObj(Family::nativeName).toList();
-        for (ColumnFamilyHandle handle : db.createFamilies(names)) {
-            spare.add(new Spare(id++, handle));
+        if (backlog != null) {
+            throw new StoreFullException(
+                    "the database "
+                            + db.directory()
+                            + " cannot write its files, and keeps its newest writes in memory",
+                    null);
         }
     }
 
-    /** Returns the families that a failed write has taken to the spare ones. */
-    void returnTakenFamilies() {
-        spare.addAll(taken);
-        taken.clear();
-    }
-
-    /** Writes atomically. The write is durable on return if this database keeps a log. */
+    /**
+     * Writes atomically. The write is durable on return if this database keeps a log.
+     *
+     * @throws StoreFullException if RocksDB takes no writes, or there is a backlog
+     */
     void write(PendingWrite change) throws IOException {
-        if (logged) {
-            db.writeDurably(change.batch());
-            durablePosition = change.position();
-        } else {
+        requireWritable();
+        if (trail == null) {
             db.writeUnlogged(change.batch());
+            applied(change);
+        } else {
+            trail.extend(change.batch(), change.position());
+            db.writeDurably(change.batch());
+            trail.written(change.position());
+            applied(change);
+            flushed(position);
         }
-        taken.clear();
+        acceptedPosition = position;
+    }
+
+    private void applied(PendingWrite change) {
+        spares.keepTaken();
         families = change.families();
         position = change.position();
         change.dropped().forEach(family -> dropped.put(family, position));
-        if (logged) {
-            removeDropped();
+    }
+
+    /** Adds a write to the backlog. No query may run during this call. */
+    void defer(PendingWrite change) throws IOException {
+        Backlog waiting = backlog;
+        if (waiting == null) {
+            waiting = new Backlog(db);
+            backlog = waiting;
+        }
+        waiting.add(change.batch());
+        applied(change);
+    }
+
+    boolean hasBacklog() {
+        return backlog != null;
+    }
+
+    /** The memory that the backlog takes. The caller keeps other writes out. */
+    long backlogBytes() {
+        Backlog waiting = backlog;
+        return waiting == null ? 0 : waiting.bytes();
+    }
+
+    /**
+     * Hands the backlog to RocksDB. Without one, only checks that RocksDB takes writes. Call {@link
+     * #removeBacklog} before the next write.
+     *
+     * @throws StoreFullException if RocksDB takes no writes
+     */
+    void writeBacklog() throws IOException {
+        Backlog waiting = backlog;
+        if (waiting != null && readOnlyCause == null) {
+            waiting.write();
+            acceptedPosition = position;
+        } else {
+            requireWritable();
+            db.writeUnlogged(new Batch());
+        }
+    }
+
+    /** Frees the backlog. No query may run during this call. */
+    void removeBacklog() {
+        Backlog written = backlog;
+        backlog = null;
+        if (written != null) {
+            written.close();
         }
     }
 
@@ -212,7 +232,10 @@ final class Database {
         if (durablePosition >= needed) {
             return;
         }
-        long covered = position;
+        long covered = acceptedPosition;
+        if (covered < needed) {
+            requireWritable();
+        }
         db.flush(handles());
         flushed(covered);
     }
@@ -277,10 +300,18 @@ final class Database {
      * @param abortable whether closing this database may interrupt a reader of the view, instead of
      *     waiting for it
      */
-    synchronized PinnedView view(long shownPosition, boolean abortable) {
+    PinnedView view(long shownPosition, boolean abortable) throws IOException {
+        Backlog waiting = backlog;
+        return view(
+                new Contents(db, waiting == null ? null : waiting.copy()),
+                shownPosition,
+                abortable);
+    }
+
+    private synchronized PinnedView view(Contents contents, long shownPosition, boolean abortable) {
         PinnedView view =
                 new PinnedView(
-                        db,
+                        contents,
                         shownPosition,
                         List.copyOf(families.values()),
                         abortable,
@@ -290,7 +321,7 @@ final class Database {
     }
 
     /** Opens an abortable {@link #view} that {@link #abortHeldViews} closes. */
-    synchronized PinnedView hold(long shownPosition) {
+    synchronized PinnedView hold(long shownPosition) throws IOException {
         PinnedView view = view(shownPosition, true);
         held.add(view);
         return view;
@@ -339,6 +370,10 @@ final class Database {
     private synchronized void closeNow() {
         if (!closed) {
             closed = true;
+            removeBacklog();
+            if (trail != null) {
+                trail.close();
+            }
             db.close();
             whenClosed.run();
         }

@@ -67,10 +67,14 @@ final class DatabaseLoader implements KvContents.Visitor, AutoCloseable {
         Catalog.putFormat(batch);
         Catalog.putPosition(batch, position);
         families.values().forEach(family -> Catalog.putFamily(batch, family));
+        if (tuning.logged()) {
+            WriteTrail.begin(batch, position);
+        }
         db.writeUnlogged(batch);
         db.flush(List.of(db.system()));
+        Database database = Database.of(db, tuning, families, position);
         finished = true;
-        return new Database(db, tuning.logged(), families, position, families.size());
+        return database;
     }
 
     /** Closes the database, unless it was finished. */

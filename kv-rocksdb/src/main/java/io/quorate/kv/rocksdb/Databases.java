@@ -1,5 +1,6 @@
 package io.quorate.kv.rocksdb;
 
+import io.quorate.api.support.Shortage;
 import io.quorate.kv.KvSnapshotFormat;
 import java.io.IOException;
 import java.io.InputStream;
@@ -49,12 +50,26 @@ final class Databases {
                         directory, tuning, build(directory, tuning, 0, DatabaseLoader::empty));
             }
             long number = existing.getAsLong();
-            Database database = Database.open(directory.database(number), tuning);
+            Database database = openExisting(directory.database(number), tuning);
             directory.deleteReplaced();
             return new Databases(directory, tuning, new Numbered(database, number));
         } catch (IOException | RuntimeException e) {
             directory.close();
             throw e;
+        }
+    }
+
+    /** Opening for writes creates files, so on a full disk the database is opened read-only. */
+    private static Database openExisting(Path path, RocksTuning tuning) throws IOException {
+        try {
+            return DatabaseOpening.writable(path, tuning);
+        } catch (StoreFullException e) {
+            if (Shortage.FILES.caused(e)) {
+                throw e;
+            }
+            Database database = DatabaseOpening.readOnly(path, tuning);
+            database.markReadOnly(e);
+            return database;
         }
     }
 
@@ -67,7 +82,7 @@ final class Databases {
         }
         NativeLibrary.load();
         long number = existing.getAsLong();
-        Database database = Database.openReadOnly(directory.database(number), tuning);
+        Database database = DatabaseOpening.readOnly(directory.database(number), tuning);
         return Optional.of(new Databases(directory, tuning, new Numbered(database, number)));
     }
 

@@ -38,4 +38,9 @@ record Family(String name, long id, ColumnFamilyHandle handle, int number) {
     static boolean isNativeName(String name) {
         return name.matches(PREFIX + "\\d{1,18}");
     }
+
+    /** The id in a name for which {@link #isNativeName} holds. */
+    static long idOf(String nativeName) {
+        return Long.parseLong(nativeName.substring(PREFIX.length()));
+    }
 }

@@ -1,5 +1,6 @@
 package io.quorate.kv.rocksdb;
 
+import io.quorate.api.support.Shortage;
 import io.quorate.kv.StoreSize;
 import java.io.File;
 import java.io.IOException;
@@ -10,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
@@ -39,13 +40,13 @@ final class NativeDatabase {
     /** The delay between two attempts while RocksDB has stopped writes. */
     private static final long STOPPED_NANOS = 1_000_000;
 
+    /** The delay between two attempts to read while no file descriptor is free. */
+    private static final long DESCRIPTOR_NANOS = 20_000_000;
+
     /**
      * The free space required to create families. It exceeds the size of RocksDB's options files.
      */
     private static final long FAMILY_SPACE_BYTES = 8L << 20;
-
-    /** Only RocksDB's message distinguishes a failed read from a failed write or sync. */
-    private static final Pattern FAILED_TABLE_READ = Pattern.compile("While pread .*\\.sst: ");
 
     /** The number of the {@link #system} family. */
     static final int SYSTEM = 0;
@@ -60,6 +61,9 @@ final class NativeDatabase {
      */
     private final Map<String, ColumnFamilyHandle> found;
 
+    /** All open families by their numbers. */
+    private final Map<Integer, ColumnFamilyHandle> handles = new ConcurrentHashMap<>();
+
     private final FamilySizes sizes = new FamilySizes();
     private volatile boolean closing;
     private volatile @Nullable DamagedDatabaseException damage;
@@ -72,9 +76,15 @@ final class NativeDatabase {
         this.db = db;
         this.system = handles.get(0);
         this.found = new TreeMap<>();
+        register(handles);
         for (ColumnFamilyHandle handle : handles.subList(1, handles.size())) {
             found.put(new String(handle.getName(), StandardCharsets.UTF_8), handle);
         }
+    }
+
+    private List<ColumnFamilyHandle> register(List<ColumnFamilyHandle> opened) {
+        opened.forEach(handle -> handles.put(handle.getID(), handle));
+        return opened;
     }
 
     /** Creates a new database. */
@@ -122,7 +132,9 @@ final class NativeDatabase {
                 db.close();
             }
             options.close();
-            throw failure(directory, "cannot be opened", e);
+            throw create
+                    ? RocksErrors.of(directory, "cannot be created", e)
+                    : RocksErrors.ofStoredFiles(directory, "cannot be opened", e);
         }
     }
 
@@ -155,20 +167,24 @@ final class NativeDatabase {
         return found;
     }
 
+    /** The open families, by their numbers in RocksDB. */
+    Map<Integer, ColumnFamilyHandle> handles() {
+        return handles;
+    }
+
+    /** The free space; {@link Long#MAX_VALUE} if the file system does not report it. */
+    long freeBytes() {
+        File disk = directory.toFile();
+        long free = disk.getUsableSpace();
+        return free == 0 && disk.getTotalSpace() == 0 ? Long.MAX_VALUE : free;
+    }
+
     /**
-     * Checks that there is enough free space to create families. If the disk fills up halfway, the
+     * Whether there is enough free space to create families. If the disk fills up halfway, the
      * families exist but cannot be used.
      */
-    void requireSpaceForFamilies() throws StoreFullException {
-        File disk = directory.toFile();
-        // The size is 0 if the file system does not report it.
-        if (disk.getUsableSpace() < FAMILY_SPACE_BYTES && disk.getTotalSpace() > 0) {
-            throw new StoreFullException(
-                    "the database "
-                            + directory
-                            + " has too little free space for another column family",
-                    null);
-        }
+    boolean hasSpaceForFamilies() {
+        return freeBytes() >= FAMILY_SPACE_BYTES;
     }
 
     /**
@@ -179,7 +195,7 @@ final class NativeDatabase {
         List<byte[]> encoded = new ArrayList<>();
         names.forEach(name -> encoded.add(name.getBytes(StandardCharsets.UTF_8)));
         try {
-            return db.createColumnFamilies(options.family(), encoded);
+            return register(db.createColumnFamilies(options.family(), encoded));
         } catch (RocksDBException e) {
             throw failure("cannot create a column family", e);
         }
@@ -195,6 +211,7 @@ final class NativeDatabase {
         }
         try {
             db.dropColumnFamilies(families);
+            families.forEach(family -> handles.remove(family.getID()));
             families.forEach(db::destroyColumnFamilyHandle);
         } catch (RocksDBException e) {
             throw failure("cannot drop a column family", e);
@@ -216,34 +233,39 @@ final class NativeDatabase {
      * <p>While the memtables are full, this waits outside of RocksDB. A write that waited inside
      * would keep RocksDB from recovering after a full disk, and would wait forever.
      *
-     * @throws StoreFullException if this would wait while the database is {@link #abortWaits
-     *     closing}
+     * @throws StoreFullException if RocksDB cannot write its files, or if this would wait while the
+     *     database is {@link #abortWaits closing}
      */
     void writeUnlogged(Batch batch) throws IOException {
         try (WriteBatch encoded = new WriteBatch(batch.encode())) {
-            while (!isWritten(encoded)) {
-                if (closing) {
-                    throw new StoreFullException(
-                            "the database " + directory + " closes, and cannot be written", null);
-                }
-                LockSupport.parkNanos(STOPPED_NANOS);
+            writeUnlogged(encoded);
+        }
+    }
+
+    void writeUnlogged(WriteBatch encoded) throws IOException {
+        while (!isWritten(encoded)) {
+            if (closing) {
+                throw new StoreFullException(
+                        "the database " + directory + " closes, and cannot be written", null);
             }
-        } catch (RocksDBException e) {
-            throw failure("cannot be written", e);
+            if (backgroundErrors() > 0 && freeBytes() < storedBytes()) {
+                throw new StoreFullException(
+                        "the database " + directory + " has no space to compact its files", null);
+            }
+            LockSupport.parkNanos(STOPPED_NANOS);
         }
     }
 
     /** Returns false if writes are currently stopped. */
-    private boolean isWritten(WriteBatch encoded) throws RocksDBException {
+    private boolean isWritten(WriteBatch encoded) throws IOException {
         try {
             db.write(options.nonBlockingWrite(), encoded);
             return true;
         } catch (RocksDBException e) {
-            Status status = e.getStatus();
-            if (status == null || status.getCode() != Status.Code.Incomplete) {
-                throw e;
+            if (RocksErrors.has(e, Status.Code.Incomplete)) {
+                return false;
             }
-            return false;
+            throw failure("cannot be written", e);
         }
     }
 
@@ -321,20 +343,38 @@ final class NativeDatabase {
     }
 
     byte @Nullable [] get(ColumnFamilyHandle family, byte[] key) throws IOException {
-        try {
-            return db.get(family, key);
-        } catch (RocksDBException e) {
-            throw failure("cannot be read", e);
-        }
+        return read(() -> db.get(family, key));
     }
 
     byte @Nullable [] get(ColumnFamilyHandle family, ReadOptions reading, byte[] key)
             throws IOException {
-        try {
-            return db.get(family, reading, key);
-        } catch (RocksDBException e) {
-            throw failure("cannot be read", e);
+        return read(() -> db.get(family, reading, key));
+    }
+
+    /** A read of one key. */
+    interface Lookup {
+        byte @Nullable [] run() throws RocksDBException;
+    }
+
+    byte @Nullable [] read(Lookup lookup) throws IOException {
+        while (true) {
+            try {
+                return lookup.run();
+            } catch (RocksDBException e) {
+                pauseOrThrow(failure("cannot be read", e));
+            }
         }
+    }
+
+    /**
+     * Returns after a pause if a read may be retried, because it only lacked a file descriptor for
+     * a table file. Otherwise throws its failure.
+     */
+    void pauseOrThrow(IOException failed) throws IOException {
+        if (closing || !Shortage.FILES.caused(failed) || Thread.currentThread().isInterrupted()) {
+            throw failed;
+        }
+        LockSupport.parkNanos(DESCRIPTOR_NANOS);
     }
 
     RocksIterator iterator(ColumnFamilyHandle family, ReadOptions reading) {
@@ -350,6 +390,14 @@ final class NativeDatabase {
             iterator.status();
         } catch (RocksDBException e) {
             throw failure("cannot be read", e);
+        }
+    }
+
+    boolean isEmpty(ColumnFamilyHandle family) throws IOException {
+        try (RocksIterator entries = db.newIterator(family)) {
+            entries.seekToFirst();
+            requireNoError(entries);
+            return !entries.isValid();
         }
     }
 
@@ -379,6 +427,16 @@ final class NativeDatabase {
         }
     }
 
+    /** An estimate of the bytes that the flushes and compactions which are due will write. */
+    long unwrittenBytes() throws IOException {
+        try {
+            return db.getAggregatedLongProperty("rocksdb.cur-size-all-mem-tables")
+                    + db.getAggregatedLongProperty("rocksdb.estimate-pending-compaction-bytes");
+        } catch (RocksDBException e) {
+            throw failure("cannot estimate its size", e);
+        }
+    }
+
     Snapshot snapshot() {
         return db.getSnapshot();
     }
@@ -387,7 +445,7 @@ final class NativeDatabase {
         db.releaseSnapshot(snapshot);
     }
 
-    /** RocksDB itself, for tests only. */
+    /** RocksDB itself, for reads through a {@link Backlog} and for tests. */
     RocksDB rocksDb() {
         return db;
     }
@@ -398,7 +456,7 @@ final class NativeDatabase {
     }
 
     IOException failure(String what, RocksDBException e) {
-        IOException failure = failure(directory, what, e);
+        IOException failure = RocksErrors.of(directory, what, e);
         if (failure instanceof DamagedDatabaseException found) {
             damage = found;
         }
@@ -419,33 +477,15 @@ final class NativeDatabase {
         return tables;
     }
 
-    static IOException failure(Path directory, String what, RocksDBException e) {
-        String problem = what + ": " + e.getMessage();
-        if (isDamage(e)) {
-            return new DamagedDatabaseException(directory, problem, e);
-        }
-        String message = "the database " + directory + " " + problem;
-        Status status = e.getStatus();
-        boolean isFull =
-                status != null
-                        && (status.getSubCode() == Status.SubCode.NoSpace
-                                || String.valueOf(e.getMessage()).contains("No space left"));
-        return isFull ? new StoreFullException(message, e) : new IOException(message, e);
-    }
-
-    private static boolean isDamage(RocksDBException e) {
-        Status status = e.getStatus();
-        return status != null
-                && (status.getCode() == Status.Code.Corruption
-                        || String.valueOf(e.getMessage()).contains("No such file")
-                        || FAILED_TABLE_READ.matcher(String.valueOf(e.getMessage())).find());
-    }
-
     /**
      * Aborts all waits for free space, so that their threads release the locks that closing needs.
      */
     void abortWaits() {
         closing = true;
+    }
+
+    boolean isClosing() {
+        return closing;
     }
 
     /** Frees all native resources. Makes nothing durable. */

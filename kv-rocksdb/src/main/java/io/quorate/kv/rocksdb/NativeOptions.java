@@ -32,7 +32,7 @@ final class NativeOptions implements AutoCloseable {
     private static final double MEMTABLE_FILTER_SHARE = 0.005;
 
     /** One memtable takes writes, while a snapshot's flush may queue behind another flush. */
-    private static final int MEMTABLES_MAX = 3;
+    static final int MEMTABLES_MAX = 3;
 
     /**
      * Files are synced incrementally in chunks of this size, so that no large sync delays the syncs

@@ -44,6 +44,7 @@ final class PendingWrite {
 
     private TreeMap<String, Family> families;
     private boolean familiesChanged;
+    private boolean isEncoded;
     private long position;
 
     /** The outcome of successful operations at the position. */
@@ -144,9 +145,13 @@ final class PendingWrite {
     /**
      * The encoded operations and position. A large batch is sorted by key, since RocksDB inserts an
      * entry faster if it is near the previous one. Of several entries for one key, a sorted batch
-     * keeps only the last.
+     * keeps only the last. No operation may be added after this call.
      */
     Batch batch() {
+        if (isEncoded) {
+            return batch;
+        }
+        isEncoded = true;
         boolean sorted = entries.size() >= SORTED_MIN;
         if (sorted) {
             entries.sort(BY_FAMILY_AND_KEY);

@@ -25,6 +25,13 @@ import org.rocksdb.Snapshot;
  */
 final class PinnedView implements KvContents, HeldState {
 
+    /**
+     * An iterator keeps the table files that it began with on the disk, even after a compaction. So
+     * a long read takes a new one after this many bytes.
+     */
+    static final long ITERATOR_BYTES = 4 << 20;
+
+    private final Contents contents;
     private final NativeDatabase db;
     private final long position;
     private final List<Family> families;
@@ -39,16 +46,18 @@ final class PinnedView implements KvContents, HeldState {
     /**
      * Opens a view of the current state.
      *
+     * @param contents its backlog, if any, belongs to this view
      * @param families in the order of their names
      * @param abortable whether {@link #abort} may interrupt a {@link #forEach}
      */
     PinnedView(
-            NativeDatabase db,
+            Contents contents,
             long position,
             List<Family> families,
             boolean abortable,
             Consumer<PinnedView> whenClosed) {
-        this.db = db;
+        this.contents = contents;
+        this.db = contents.db();
         this.position = position;
         this.families = families;
         this.abortable = abortable;
@@ -76,14 +85,35 @@ final class PinnedView implements KvContents, HeldState {
         for (Family family : families) {
             requireUsable();
             visitor.columnFamily(family.name());
-            try (ReadOptions reading = new ReadOptions().setSnapshot(snapshot).setFillCache(false);
-                    RocksIterator entries = db.iterator(family.handle(), reading)) {
-                for (entries.seekToFirst(); entries.isValid(); entries.next()) {
-                    requireUsable();
-                    visitor.entry(Bytes.wrap(entries.key()), Bytes.wrap(entries.value()));
-                }
-                db.requireNoError(entries);
+            byte[] next = {};
+            while (next != null) {
+                next = visitFrom(next, family, visitor);
             }
+        }
+    }
+
+    /**
+     * Visits entries with one iterator.
+     *
+     * @return the key to continue at; null at the end of the family
+     */
+    private byte @Nullable [] visitFrom(byte[] first, Family family, Visitor visitor)
+            throws IOException {
+        try (ReadOptions reading = new ReadOptions().setSnapshot(snapshot).setFillCache(false);
+                RocksIterator entries = contents.iterator(family.handle(), reading)) {
+            long bytes = 0;
+            for (entries.seek(first); entries.isValid(); entries.next()) {
+                requireUsable();
+                byte[] key = entries.key();
+                if (bytes >= ITERATOR_BYTES) {
+                    return key;
+                }
+                byte[] value = entries.value();
+                bytes += key.length + value.length;
+                visitor.entry(Bytes.wrap(key), Bytes.wrap(value));
+            }
+            db.requireNoError(entries);
+            return null;
         }
     }
 
@@ -118,7 +148,7 @@ final class PinnedView implements KvContents, HeldState {
         requireUsable();
         TreeMap<String, Family> byName = new TreeMap<>();
         families.forEach(family -> byName.put(family.name(), family));
-        try (QueryView view = new QueryView(db, byName, position, snapshot)) {
+        try (QueryView view = new QueryView(contents, byName, position, snapshot)) {
             return query.apply(view);
         }
     }
@@ -136,6 +166,7 @@ final class PinnedView implements KvContents, HeldState {
             if (kept != null) {
                 kept.close();
             }
+            Optional.ofNullable(contents.backlog()).ifPresent(Backlog::close);
             db.release(snapshot);
             whenClosed.accept(this);
         }

@@ -20,7 +20,7 @@ import org.rocksdb.Snapshot;
  */
 final class QueryView implements KvView, AutoCloseable {
 
-    private final NativeDatabase db;
+    private final Contents contents;
     private final TreeMap<String, Family> families;
     private final long position;
     private final Snapshot snapshot;
@@ -38,14 +38,14 @@ final class QueryView implements KvView, AutoCloseable {
      * @param position a position that was applied before
      */
     QueryView(Database database, long position) {
-        this(database.rocks(), database.families(), position, database.rocks().snapshot());
-        opened.add(() -> db.release(snapshot));
+        this(database.contents(), database.families(), position, database.rocks().snapshot());
+        opened.add(() -> contents.db().release(snapshot));
     }
 
     /** Opens a view of a RocksDB snapshot that the caller owns. */
     QueryView(
-            NativeDatabase db, TreeMap<String, Family> families, long position, Snapshot snapshot) {
-        this.db = db;
+            Contents contents, TreeMap<String, Family> families, long position, Snapshot snapshot) {
+        this.contents = contents;
         this.families = families;
         this.position = position;
         this.snapshot = snapshot;
@@ -66,7 +66,8 @@ final class QueryView implements KvView, AutoCloseable {
     @Override
     public Optional<Bytes> get(String columnFamily, Bytes key) {
         try {
-            return Optional.ofNullable(db.get(handle(columnFamily), reading, key.toByteArray()))
+            return Optional.ofNullable(
+                            contents.get(handle(columnFamily), reading, key.toByteArray()))
                     .map(Bytes::wrap);
         } catch (IOException e) {
             throw DamagedDatabaseException.unchecked(e);
@@ -75,7 +76,7 @@ final class QueryView implements KvView, AutoCloseable {
 
     @Override
     public KvCursor cursor(String columnFamily) {
-        RocksCursor cursor = new RocksCursor(db, db.iterator(handle(columnFamily), reading));
+        RocksCursor cursor = contents.cursor(handle(columnFamily), reading);
         opened.push(cursor::close);
         return cursor;
     }
@@ -100,9 +101,8 @@ final class QueryView implements KvView, AutoCloseable {
     }
 
     private RocksCursor within(Bounds bounds, KeyRange range) {
-        return new RocksCursor(
-                db,
-                db.iterator(handle(range.columnFamily()), bounds.reading().setSnapshot(snapshot)));
+        return contents.cursor(
+                handle(range.columnFamily()), bounds.reading().setSnapshot(snapshot));
     }
 
     private ColumnFamilyHandle handle(String columnFamily) {

@@ -14,16 +14,20 @@ final class RangeReader {
 
     private RangeReader() {}
 
-    static RangeResult read(NativeDatabase db, ColumnFamilyHandle family, RangeQuery query)
+    static RangeResult read(Contents contents, ColumnFamilyHandle family, RangeQuery query)
             throws IOException {
         if (query.end().isPresent() && query.end().get().equals(query.begin())) {
             return new RangeResult(List.of(), false);
         }
-        try (Bounds bounds = new Bounds(query.range());
-                RocksIterator entries = db.iterator(family, bounds.reading())) {
-            RangeResult result = firstOf(entries, query);
-            db.requireNoError(entries);
-            return result;
+        while (true) {
+            try (Bounds bounds = new Bounds(query.range());
+                    RocksIterator entries = contents.iterator(family, bounds.reading())) {
+                RangeResult result = firstOf(entries, query);
+                contents.db().requireNoError(entries);
+                return result;
+            } catch (IOException e) {
+                contents.db().pauseOrThrow(e);
+            }
         }
     }
 

@@ -69,7 +69,10 @@ public final class RocksCheckpointFormat implements CheckpointFormat {
                 Files.createSymbolicLink(
                         directory.resolve(file.getKey()), file.getValue().toAbsolutePath());
             }
-            read(position, Database.openReadOnly(directory, RocksTuning.FOR_CHECKPOINTS), reader);
+            read(
+                    position,
+                    DatabaseOpening.readOnly(directory, RocksTuning.FOR_CHECKPOINTS),
+                    reader);
         } finally {
             StoreDirectory.deleteTree(directory);
         }

@@ -4,63 +4,108 @@ import io.quorate.api.Bytes;
 import io.quorate.kv.KvCursor;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.rocksdb.RocksIterator;
 
 /**
  * A cursor over a RocksDB iterator. It throws on a read failure, which the iterator would report as
- * the end of the data.
+ * the end of the data. If the iterator only lacked a file descriptor, the cursor repeats its last
+ * seek and the steps since then with a new one.
  */
 final class RocksCursor implements KvCursor, AutoCloseable {
 
     private final NativeDatabase db;
-    private final RocksIterator entries;
+    private final Supplier<RocksIterator> iterators;
+    private RocksIterator entries;
+    private Consumer<RocksIterator> lastSeek = unmoved -> {};
 
-    RocksCursor(NativeDatabase db, RocksIterator entries) {
+    /** The steps since the last seek; negative if they went backward. */
+    private long steps;
+
+    /**
+     * @param iterators creates iterators that all see the same state
+     */
+    RocksCursor(NativeDatabase db, Supplier<RocksIterator> iterators) {
         this.db = db;
-        this.entries = entries;
+        this.iterators = iterators;
+        this.entries = iterators.get();
     }
 
     @Override
     public boolean seek(Bytes key) {
-        entries.seek(key.toByteArray());
-        return isValid();
+        return seekWith(iterator -> iterator.seek(key.toByteArray()));
     }
 
     @Override
     public boolean seekBelow(Optional<Bytes> key) {
         if (key.isEmpty()) {
-            entries.seekToLast();
-            return isValid();
+            return seekWith(RocksIterator::seekToLast);
         }
-        entries.seekForPrev(key.get().toByteArray());
-        if (isValid() && key().equals(key.get())) {
-            entries.prev();
+        if (seekWith(iterator -> iterator.seekForPrev(key.get().toByteArray()))
+                && key().equals(key.get())) {
+            previous();
         }
+        return isValid();
+    }
+
+    private boolean seekWith(Consumer<RocksIterator> seek) {
+        lastSeek = seek;
+        steps = 0;
+        seek.accept(entries);
         return isValid();
     }
 
     @Override
     public boolean isValid() {
-        if (entries.isValid()) {
-            return true;
-        }
         try {
-            db.requireNoError(entries);
+            while (!entries.isValid()) {
+                if (isAtEnd()) {
+                    return false;
+                }
+                repeatMoves();
+            }
+            return true;
         } catch (IOException e) {
             throw DamagedDatabaseException.unchecked(e);
         }
-        return false;
+    }
+
+    /** Whether an invalid iterator has reached its end; false if its moves may be repeated. */
+    private boolean isAtEnd() throws IOException {
+        try {
+            db.requireNoError(entries);
+            return true;
+        } catch (IOException e) {
+            db.pauseOrThrow(e);
+            return false;
+        }
+    }
+
+    private void repeatMoves() {
+        entries.close();
+        entries = iterators.get();
+        lastSeek.accept(entries);
+        for (long left = Math.abs(steps); left > 0 && entries.isValid(); left--) {
+            if (steps > 0) {
+                entries.next();
+            } else {
+                entries.prev();
+            }
+        }
     }
 
     @Override
     public void next() {
         requireEntry();
+        steps++;
         entries.next();
     }
 
     @Override
     public void previous() {
         requireEntry();
+        steps--;
         entries.prev();
     }
 
@@ -78,7 +123,7 @@ final class RocksCursor implements KvCursor, AutoCloseable {
 
     /** RocksDB does not check that an iterator is valid, and would read invalid memory. */
     private void requireEntry() {
-        if (!entries.isValid()) {
+        if (!isValid()) {
             throw new IllegalStateException("the cursor is not on an entry");
         }
     }

@@ -2,6 +2,7 @@ package io.quorate.kv.rocksdb;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.StateSnapshot;
+import io.quorate.api.support.Shortage;
 import io.quorate.kv.HeldState;
 import io.quorate.kv.KvDigest;
 import io.quorate.kv.KvOutcome;
@@ -12,12 +13,14 @@ import io.quorate.kv.RangeQuery;
 import io.quorate.kv.RangeResult;
 import io.quorate.kv.StateDigest;
 import io.quorate.kv.StoreSize;
+import io.quorate.kv.WritePause;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyHandle;
 import org.slf4j.Logger;
@@ -36,6 +39,8 @@ final class RocksKvStore implements KvStore {
     private final Databases databases;
     private final RocksTuning tuning;
     private final StoreLocks locks;
+    private final Writes writes;
+    private final Reopening reopening;
     private final TableScrub scrub;
 
     /** The applied position. After {@link #skipTo} it is ahead of the database. */
@@ -45,6 +50,8 @@ final class RocksKvStore implements KvStore {
         this.databases = databases;
         this.tuning = tuning;
         this.locks = new StoreLocks(databases.directory().toString(), tuning.logged());
+        this.writes = new Writes(databases, locks, tuning);
+        this.reopening = new Reopening(databases.directory().path(), System::nanoTime);
         this.scrub = new TableScrub(() -> locks.read(() -> database().tables()));
         this.position = databases.current().position();
     }
@@ -83,19 +90,55 @@ final class RocksKvStore implements KvStore {
     }
 
     private List<KvOutcome> store(List<PositionedOperation> operations) throws IOException {
+        resumeIfPaused();
         Database current = databases.current();
         PendingWrite change = new PendingWrite(current);
         try {
             for (PositionedOperation positioned : operations) {
                 change.add(positioned);
             }
-            current.write(change);
+            writes.write(change);
         } catch (StoreFullException e) {
-            current.returnTakenFamilies();
+            current.spareFamilies().returnTaken();
             throw e;
         }
         position = change.position();
         return change.outcomes();
+    }
+
+    private void resumeIfPaused() throws IOException {
+        if (writes.pause() != null) {
+            writes.resume();
+        }
+    }
+
+    @Override
+    public Optional<WritePause> resumeWrites() {
+        if (!locks.read(writes::mayBePaused)) {
+            reopening.reset();
+            return Optional.empty();
+        }
+        return locks.writeUnlessFailed(this::tryToResume).map(Supplier::get);
+    }
+
+    /** Returns the rest of the check, which may take long and so runs without a lock. */
+    private Optional<Supplier<WritePause>> tryToResume() throws IOException {
+        writes.resume();
+        StoreFullException cause = writes.pause();
+        if (cause == null) {
+            return Optional.empty();
+        }
+        Database current = databases.current();
+        boolean mayResume =
+                current.readOnlyCause() == null
+                        && Shortage.of(cause).orElse(Shortage.SPACE) == Shortage.SPACE;
+        long unwritten = database().unwrittenBytes() + current.backlogBytes();
+        long free = database().freeBytes();
+        return Optional.of(
+                () ->
+                        new WritePause(
+                                String.valueOf(cause.getMessage()),
+                                reopening.isDue(mayResume, unwritten, free)));
     }
 
     @Override
@@ -112,7 +155,7 @@ final class RocksKvStore implements KvStore {
         if (position > current.position()) {
             PendingWrite change = new PendingWrite(current);
             change.skipTo(position);
-            current.write(change);
+            writes.write(change);
         }
     }
 
@@ -120,13 +163,22 @@ final class RocksKvStore implements KvStore {
     public Optional<Bytes> get(String columnFamily, Bytes key) {
         return locks.read(
                 () ->
-                        Optional.ofNullable(database().get(handle(columnFamily), key.toByteArray()))
+                        Optional.ofNullable(
+                                        databases
+                                                .current()
+                                                .contents()
+                                                .get(handle(columnFamily), key.toByteArray()))
                                 .map(Bytes::wrap));
     }
 
     @Override
     public RangeResult range(RangeQuery query) {
-        return locks.read(() -> RangeReader.read(database(), handle(query.columnFamily()), query));
+        return locks.read(
+                () ->
+                        RangeReader.read(
+                                databases.current().contents(),
+                                handle(query.columnFamily()),
+                                query));
     }
 
     @Override
@@ -144,7 +196,12 @@ final class RocksKvStore implements KvStore {
     @Override
     public Optional<HeldState> hold() {
         // The position is read before the view is opened, so the view has everything up to it.
-        return locks.read(() -> Optional.of(databases.current().hold(position)));
+        // A backlog would have to be copied for each held state.
+        return locks.read(
+                () ->
+                        databases.current().hasBacklog()
+                                ? Optional.empty()
+                                : Optional.of(databases.current().hold(position)));
     }
 
     @Override
@@ -201,7 +258,14 @@ final class RocksKvStore implements KvStore {
     }
 
     private StateSnapshot beginSnapshot() throws IOException {
-        storeSkippedPosition();
+        resumeIfPaused();
+        if (writes.pause() == null) {
+            storeSkippedPosition();
+        }
+        StoreFullException pause = writes.pause();
+        if (pause != null) {
+            return new FailedSnapshot(position, pause);
+        }
         Database current = databases.current();
         LiveFiles files =
                 tuning.takesCheckpoint(database().storedBytes()) ? LiveFiles.flush(current) : null;
@@ -264,6 +328,11 @@ final class RocksKvStore implements KvStore {
 
     @Override
     public long scrub() {
+        locks.read(
+                () -> {
+                    ManifestCheck.requirePresent(database().directory());
+                    return scrub;
+                });
         return scrub.checkNext();
     }
 
@@ -281,7 +350,8 @@ final class RocksKvStore implements KvStore {
 
     private void flushAndClose() throws IOException {
         try {
-            if (!locks.hasFailed()) {
+            if (!locks.hasFailed() && databases.current().readOnlyCause() == null) {
+                resumeIfPaused();
                 storeSkippedPosition();
                 Database current = databases.current();
                 current.flushThrough(current.position());

@@ -61,6 +61,9 @@ public final class RocksKvStoreProvider implements KvStoreProvider {
     }
 
     private static RuntimeException failure(KvStoreContext context, IOException e) {
+        if (e instanceof ForeignDatabaseException foreign) {
+            return foreign.asMismatch();
+        }
         return e instanceof DamagedDatabaseException
                 ? DamagedDatabaseException.unchecked(e)
                 : new UncheckedIOException(

@@ -1,6 +1,7 @@
 package io.quorate.kv.rocksdb;
 
 import com.sun.management.OperatingSystemMXBean;
+import com.sun.management.UnixOperatingSystemMXBean;
 import io.quorate.api.Setting;
 import io.quorate.api.SettingProblem;
 import io.quorate.api.Settings;
@@ -17,7 +18,8 @@ import org.rocksdb.CompressionType;
  * @param writeBufferBytes memory for changes of all column families that are not in files yet
  * @param compression how files are compressed
  * @param backgroundJobs how many threads may write and merge files
- * @param openFilesMax how many files may be open
+ * @param openFilesMax how many files one database may have open
+ * @param backlogBytesMax memory for writes that wait for a full disk; 0 for a store with a log
  * @param checkpointBytesMin the store size at and above which snapshots are checkpoints
  * @param logged whether each write goes to a log and is durable when it returns; otherwise it is
  *     durable with the next flush
@@ -28,14 +30,25 @@ record RocksTuning(
         CompressionType compression,
         int backgroundJobs,
         int openFilesMax,
+        long backlogBytesMax,
         long checkpointBytesMin,
         boolean logged) {
 
+    private static final int CHECKPOINT_FILES = 32;
+
     /** Small buffers, for reading a checkpoint once. */
     static final RocksTuning FOR_CHECKPOINTS =
-            new RocksTuning(8 << 20, 1 << 20, CompressionType.NO_COMPRESSION, 1, 64, 0, false);
+            new RocksTuning(
+                    8 << 20,
+                    1 << 20,
+                    CompressionType.NO_COMPRESSION,
+                    1,
+                    CHECKPOINT_FILES,
+                    0,
+                    0,
+                    false);
 
-    /** The value of a size setting that means "derive it from the machine's memory". */
+    /** The value of a setting that means "derive it from the limits of the process". */
     private static final long AUTOMATIC = 0;
 
     private static final long CACHE_BYTES_MIN = 1L << 20;
@@ -43,6 +56,11 @@ record RocksTuning(
 
     /** Larger memtables make each write slower, and the replay after a crash longer. */
     private static final long AUTOMATIC_BUFFER_BYTES_MAX = 128L << 20;
+
+    /** The fewest open files that RocksDB accepts. */
+    private static final int FILES_MIN = 20;
+
+    private static final int AUTOMATIC_FILES_MAX = 1_024;
 
     static final List<Setting> SETTINGS =
             List.of(
@@ -57,7 +75,7 @@ record RocksTuning(
                             AUTOMATIC,
                             0,
                             16L << 30,
-                            "The size of unflushed changes at which all column families are flushed, at least 64 KiB. Up to three times as much is in use during flushes. 0 takes a 32nd of the memory of the machine or container, at most 128 MiB."),
+                            "The size of unflushed changes at which all column families are flushed, at least 64 KiB. It is no limit: up to three times as much is in use during flushes, and up to six times on a full disk. 0 takes a 32nd of the memory of the machine or container, at most 128 MiB."),
                     Setting.choice(
                             "compression", "How files are compressed.", "lz4", "zstd", "none"),
                     Setting.number(
@@ -68,10 +86,10 @@ record RocksTuning(
                             "How many threads may write and compact files."),
                     Setting.number(
                             "open_files_max",
-                            1024,
-                            64,
+                            AUTOMATIC,
+                            0,
                             1_000_000,
-                            "How many files of the database may be open."),
+                            "How many files of the database may be open, at least 20. Installing a snapshot opens a second database. 0 keeps both within a quarter of the process's limit of open files, with at most 1024 each."),
                     Setting.size(
                             "checkpoint_bytes_min",
                             32L << 20,
@@ -80,19 +98,26 @@ record RocksTuning(
                             "The size of the store from which a snapshot copies only the files that have changed. A smaller store is written whole."));
 
     static RocksTuning of(Settings settings, boolean logged) {
+        OperatingSystemMXBean system =
+                ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+        long filesMax =
+                system instanceof UnixOperatingSystemMXBean unix
+                        ? unix.getMaxFileDescriptorCount()
+                        : 0;
         // In a container, the JVM reports the container's limit.
         return of(
                 settings,
                 logged,
-                ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class)
-                        .getTotalMemorySize());
+                system.getTotalMemorySize(),
+                filesMax > 0 ? filesMax : Long.MAX_VALUE);
     }
 
-    /** Reports sizes that are set explicitly, but too small. */
+    /** Reports values that are set explicitly, but too small. */
     static List<SettingProblem> problems(Settings settings) {
         return Stream.of(
                         tooSmall(settings, "block_cache_bytes", CACHE_BYTES_MIN),
-                        tooSmall(settings, "write_buffer_bytes", BUFFER_BYTES_MIN))
+                        tooSmall(settings, "write_buffer_bytes", BUFFER_BYTES_MIN),
+                        tooFewFiles(settings.number("open_files_max")))
                 .flatMap(Optional::stream)
                 .toList();
     }
@@ -111,14 +136,32 @@ record RocksTuning(
                                         + "B"));
     }
 
-    static RocksTuning of(Settings settings, boolean logged, long memoryBytes) {
+    private static Optional<SettingProblem> tooFewFiles(long files) {
+        return files == AUTOMATIC || files >= FILES_MIN
+                ? Optional.empty()
+                : Optional.of(
+                        new SettingProblem(
+                                "open_files_max",
+                                "must be 0 or at least " + FILES_MIN + ", not " + files));
+    }
+
+    /**
+     * With the default settings, the cache, the memtables and the backlog together stay within a
+     * quarter of {@code memoryBytes}, and the open files within a quarter of {@code filesMax}.
+     */
+    static RocksTuning of(Settings settings, boolean logged, long memoryBytes, long filesMax) {
         SettingProblem.refuse(problems(settings));
+        long buffer = bufferBytes(settings.size("write_buffer_bytes"), memoryBytes);
+        // After a restart the backlog must hold what the memtables held.
+        long backlog =
+                NativeOptions.MEMTABLES_MAX * Math.max(buffer, bufferBytes(AUTOMATIC, memoryBytes));
         return new RocksTuning(
                 cacheBytes(settings.size("block_cache_bytes"), memoryBytes),
-                bufferBytes(settings.size("write_buffer_bytes"), memoryBytes),
+                buffer,
                 compression(settings.text("compression")),
                 (int) settings.number("background_jobs"),
-                (int) settings.number("open_files_max"),
+                openFiles(settings.number("open_files_max"), filesMax),
+                logged ? 0 : backlog,
                 settings.size("checkpoint_bytes_min"),
                 logged);
     }
@@ -139,6 +182,14 @@ record RocksTuning(
         return configured == AUTOMATIC
                 ? Math.min(AUTOMATIC_BUFFER_BYTES_MAX, memoryBytes / 32)
                 : configured;
+    }
+
+    private static int openFiles(long configured, long filesMax) {
+        long share = (filesMax / 4 - CHECKPOINT_FILES) / 2;
+        return (int)
+                (configured == AUTOMATIC
+                        ? Math.max(FILES_MIN, Math.min(AUTOMATIC_FILES_MAX, share))
+                        : configured);
     }
 
     private static CompressionType compression(String word) {

@@ -7,6 +7,7 @@ import io.quorate.api.support.DurableFiles;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.NavigableSet;
 import java.util.OptionalLong;
@@ -42,6 +43,14 @@ final class StoreDirectory implements AutoCloseable {
 
     /** Locks the directory for this process, and creates it if it is absent. */
     static StoreDirectory open(Path directory) throws IOException {
+        Path lockFile = directory.resolve(DirectoryLock.NAME);
+        if (Files.exists(directory, LinkOption.NOFOLLOW_LINKS) && !Files.isDirectory(directory)) {
+            throw new DamagedDatabaseException(directory, "is not a directory", null);
+        }
+        if (Files.isDirectory(lockFile)) {
+            throw new DamagedDatabaseException(
+                    directory, "has a directory for its lock file", null);
+        }
         DurableFiles.createDirectories(directory);
         return new StoreDirectory(directory, DirectoryLock.acquire(directory));
     }
@@ -96,6 +105,10 @@ final class StoreDirectory implements AutoCloseable {
                     });
         }
         return numbers;
+    }
+
+    Path path() {
+        return directory;
     }
 
     Path database(long number) {

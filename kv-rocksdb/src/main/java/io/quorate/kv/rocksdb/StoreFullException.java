@@ -3,7 +3,7 @@ package io.quorate.kv.rocksdb;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** The disk is full. RocksDB has written nothing, and continues once space is free. */
+/** RocksDB cannot write for lack of disk space, quota or file descriptors. */
 final class StoreFullException extends IOException {
 
     private static final long serialVersionUID = 1L;

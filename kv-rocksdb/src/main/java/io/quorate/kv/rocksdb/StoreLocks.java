@@ -4,6 +4,7 @@ import io.quorate.api.ConsensusError;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Optional;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReadWriteLock;
@@ -86,6 +87,11 @@ final class StoreLocks {
                 });
     }
 
+    /** As {@link #write}, but does nothing if a write has failed, whose caller reports that. */
+    <T> Optional<T> writeUnlessFailed(Action<Optional<T>> write) {
+        return unchecked(writing, () -> hasFailed() ? Optional.empty() : write(write));
+    }
+
     /**
      * As {@link #write}, but retries while the disk is full, until the store is closed or the
      * thread is interrupted. Holds no lock while it waits.
@@ -101,7 +107,7 @@ final class StoreLocks {
                     throw e;
                 }
                 if (isFirst) {
-                    LOG.warn("writes wait until the disk has free space: {}", full.getMessage());
+                    LOG.warn("writes wait, and so do reads that need them: {}", full.getMessage());
                 }
                 LockSupport.parkNanos(RETRY_NANOS);
             }
@@ -129,6 +135,11 @@ final class StoreLocks {
     /** Runs an action while no query or flush runs. The caller already keeps other writes out. */
     <T> T exclusively(Action<T> action) throws IOException {
         return holding(familiesFixed, () -> holding(access.writeLock(), action));
+    }
+
+    /** Runs an action while no query runs. The caller already keeps other writes out. */
+    <T> T withoutQueries(Action<T> action) throws IOException {
+        return holding(access.writeLock(), action);
     }
 
     /** Marks the store as closed and closes its resources under all locks, unless it is closed. */
@@ -163,6 +174,7 @@ final class StoreLocks {
 
     void requireWritable() throws IOException {
         requireOpen();
+
         if (failure != null) {
             throw new IOException(
                     "the store in "

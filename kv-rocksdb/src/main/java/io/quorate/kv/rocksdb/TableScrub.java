@@ -73,7 +73,7 @@ final class TableScrub {
             reader.open(table.toString());
             reader.verifyChecksum();
         } catch (RocksDBException e) {
-            throw NativeDatabase.failure(table, "fails its check", e);
+            throw RocksErrors.ofStoredFiles(table, "fails its check", e);
         }
     }
 }

@@ -22,6 +22,7 @@ final class TableWriter implements AutoCloseable {
         this.db = db;
         this.path = db.directory().resolve("ingested.part");
         this.options = db.tableOptions();
+        environment.setBytesPerSync(options.bytesPerSync());
         this.writer = new SstFileWriter(environment, options);
     }
 

@@ -26,7 +26,7 @@ final class DatabaseTest {
     void changesAreWrittenWhileAFlushChecksDroppedFamilies() throws Exception {
         Stores.open(scratch, false).close();
         RocksTuning tuning = RocksTuning.of(Settings.defaults(new RocksKvStoreProvider()), false);
-        Database database = Database.open(scratch.resolve("db-1"), tuning);
+        Database database = DatabaseOpening.writable(scratch.resolve("db-1"), tuning);
         write(database, Stores.create("b"));
         write(database, Stores.drop("b"));
 

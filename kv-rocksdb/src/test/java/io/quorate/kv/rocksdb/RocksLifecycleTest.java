@@ -337,6 +337,8 @@ final class RocksLifecycleTest {
             }
             Stores.crashed(store, directory, crashed);
         }
+        // A crash cuts only writes that were not acknowledged.
+        Files.delete(crashed.resolve("db-1").resolve(WriteTrail.NAME));
         Path log = Stores.files(crashed.resolve("db-1"), ".log").get(0);
         byte[] good = Files.readAllBytes(log);
         for (int size = good.length; size >= 0; size -= 9) {

@@ -23,9 +23,24 @@ class RocksTuningTest {
                         new RocksKvStoreProvider(),
                         Map.of("block_cache_bytes", set, "write_buffer_bytes", set));
 
-        RocksTuning tuning = RocksTuning.of(settings, false, memory << 20);
+        RocksTuning tuning = RocksTuning.of(settings, false, memory << 20, 65_536);
 
         assertThat(tuning.blockCacheBytes()).isEqualTo(cache << 20);
         assertThat(tuning.writeBufferBytes()).isEqualTo(buffer << 20);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"512, 1024", "1024, 4096", "65536, 1048576"})
+    void theDefaultsTakeAtMostAQuarterOfTheMemoryAndOfTheOpenFiles(long memory, long files) {
+        RocksTuning tuning =
+                RocksTuning.of(
+                        Settings.defaults(new RocksKvStoreProvider()), false, memory << 20, files);
+        assertThat(
+                        tuning.blockCacheBytes()
+                                + NativeOptions.MEMTABLES_MAX * tuning.writeBufferBytes()
+                                + tuning.backlogBytesMax())
+                .isLessThanOrEqualTo((memory << 20) / 4);
+        assertThat(2L * tuning.openFilesMax() + RocksTuning.FOR_CHECKPOINTS.openFilesMax())
+                .isLessThanOrEqualTo(files / 4);
     }
 }

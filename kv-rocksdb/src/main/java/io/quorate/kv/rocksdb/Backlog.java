@@ -1,0 +1,121 @@
+package io.quorate.kv.rocksdb;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.DirectSlice;
+import org.rocksdb.ReadOptions;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
+import org.rocksdb.WBWIRocksIterator;
+import org.rocksdb.WriteBatchWithIndex;
+
+/**
+ * Writes that wait in native memory while RocksDB cannot write its files. Queries see them on top
+ * of the database, so a node with a full disk still applies what is decided, and serves reads. The
+ * node's log has these writes, so a crash loses nothing.
+ *
+ * <p>Any number of threads may read, but none while another one calls {@link #add} or {@link
+ * #close}.
+ */
+final class Backlog implements AutoCloseable {
+
+    /** The memory that an entry takes in the batch and its index, besides its key and value. */
+    private static final int ENTRY_BYTES = 80;
+
+    private final NativeDatabase db;
+    private final WriteBatchWithIndex writes = new WriteBatchWithIndex(true);
+
+    /** The families that have entries, by their numbers. */
+    private final Map<Integer, ColumnFamilyHandle> families = new HashMap<>();
+
+    private long bytes;
+
+    Backlog(NativeDatabase db) {
+        this.db = db;
+    }
+
+    /** The memory that the writes take. */
+    long bytes() {
+        return bytes;
+    }
+
+    void add(Batch batch) throws IOException {
+        try {
+            batch.forEach(this::add);
+        } catch (RocksDBException e) {
+            throw db.failure("cannot keep a write in memory", e);
+        }
+    }
+
+    private void add(int number, byte[] key, byte @Nullable [] value) throws RocksDBException {
+        ColumnFamilyHandle family = families.computeIfAbsent(number, db.handles()::get);
+        if (value == null) {
+            writes.delete(family, key);
+        } else {
+            writes.put(family, key, value);
+        }
+        bytes += ENTRY_BYTES + key.length + (value == null ? 0 : value.length);
+    }
+
+    /** An independent copy, for a view that outlives the next write. */
+    Backlog copy() throws IOException {
+        Backlog copy = new Backlog(db);
+        try {
+            for (Map.Entry<Integer, ColumnFamilyHandle> family : families.entrySet()) {
+                try (WBWIRocksIterator entries = writes.newIterator(family.getValue())) {
+                    for (entries.seekToFirst(); entries.isValid(); entries.next()) {
+                        WBWIRocksIterator.WriteEntry entry = entries.entry();
+                        boolean isPut = entry.getType() == WBWIRocksIterator.WriteType.PUT;
+                        copy.add(
+                                family.getKey(),
+                                bytesOf(entry.getKey()),
+                                isPut ? bytesOf(entry.getValue()) : null);
+                    }
+                }
+            }
+            return copy;
+        } catch (RocksDBException e) {
+            copy.close();
+            throw db.failure("cannot copy the writes in memory", e);
+        }
+    }
+
+    /**
+     * @param slice null for an empty value
+     */
+    private static byte[] bytesOf(@Nullable DirectSlice slice) {
+        byte[] copy = new byte[slice == null ? 0 : slice.size()];
+        if (slice != null && copy.length > 0) {
+            slice.data().get(copy);
+        }
+        return copy;
+    }
+
+    byte @Nullable [] get(ColumnFamilyHandle family, ReadOptions reading, byte[] key)
+            throws IOException {
+        return db.read(() -> writes.getFromBatchAndDB(db.rocksDb(), family, reading, key));
+    }
+
+    RocksIterator iterator(ColumnFamilyHandle family, ReadOptions reading) {
+        return writes.newIteratorWithBase(family, db.iterator(family, reading), reading);
+    }
+
+    /**
+     * Writes all entries to the database atomically. Queries may go on, since they see the same
+     * contents before and after.
+     *
+     * @throws StoreFullException if the database still takes no writes
+     */
+    void write() throws IOException {
+        // The batch belongs to the index, so it is not closed here.
+        db.writeUnlogged(writes.getWriteBatch());
+    }
+
+    @Override
+    public void close() {
+        writes.close();
+    }
+}

@@ -1,0 +1,38 @@
+package io.quorate.kv.rocksdb;
+
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.ReadOptions;
+import org.rocksdb.RocksIterator;
+
+/**
+ * What a query reads: a database and, on top of it, the backlog of a full disk, if there is one.
+ */
+record Contents(NativeDatabase db, @Nullable Backlog backlog) {
+
+    byte @Nullable [] get(ColumnFamilyHandle family, byte[] key) throws IOException {
+        if (backlog == null) {
+            return db.get(family, key);
+        }
+        try (ReadOptions reading = new ReadOptions()) {
+            return backlog.get(family, reading, key);
+        }
+    }
+
+    byte @Nullable [] get(ColumnFamilyHandle family, ReadOptions reading, byte[] key)
+            throws IOException {
+        return backlog == null ? db.get(family, reading, key) : backlog.get(family, reading, key);
+    }
+
+    RocksIterator iterator(ColumnFamilyHandle family, ReadOptions reading) {
+        return backlog == null ? db.iterator(family, reading) : backlog.iterator(family, reading);
+    }
+
+    /**
+     * @param reading names a snapshot, and stays open as long as the cursor
+     */
+    RocksCursor cursor(ColumnFamilyHandle family, ReadOptions reading) {
+        return new RocksCursor(db, () -> iterator(family, reading));
+    }
+}

@@ -1,0 +1,93 @@
+package io.quorate.kv.rocksdb;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.rocksdb.ColumnFamilyHandle;
+
+/** Opens an existing database, and checks its families against its {@link Catalog}. */
+final class DatabaseOpening {
+
+    private final NativeDatabase db;
+    private final RocksTuning tuning;
+
+    /** The families of RocksDB that the catalog does not name, by their names in RocksDB. */
+    private final Map<String, ColumnFamilyHandle> unclaimed;
+
+    private DatabaseOpening(NativeDatabase db, RocksTuning tuning) {
+        this.db = db;
+        this.tuning = tuning;
+        this.unclaimed = new TreeMap<>(db.found());
+    }
+
+    /** Opens a database as the last process left it. */
+    static Database writable(Path directory, RocksTuning tuning) throws IOException {
+        return new DatabaseOpening(NativeDatabase.open(directory, tuning), tuning).open(true);
+    }
+
+    /** Opens a database without changing its files. */
+    static Database readOnly(Path directory, RocksTuning tuning) throws IOException {
+        return new DatabaseOpening(NativeDatabase.openReadOnly(directory, tuning), tuning)
+                .open(false);
+    }
+
+    private Database open(boolean writes) throws IOException {
+        try {
+            Catalog catalog = Catalog.read(db);
+            TreeMap<String, Family> families = claim(catalog);
+            requireOwnFamilies();
+            Database database = Database.of(db, tuning, families, catalog.position());
+            if (!writes || !db.hasSpaceForFamilies()) {
+                adoptEmptyFamilies(database.spareFamilies());
+            }
+            if (writes) {
+                // Spare families, and those whose creation or removal was interrupted by a crash.
+                db.dropFamilies(List.copyOf(unclaimed.values()));
+            }
+            return database;
+        } catch (IOException | RuntimeException e) {
+            db.close();
+            throw e;
+        }
+    }
+
+    private TreeMap<String, Family> claim(Catalog catalog) throws IOException {
+        TreeMap<String, Family> families = new TreeMap<>();
+        for (Map.Entry<String, Long> entry : catalog.ids().entrySet()) {
+            ColumnFamilyHandle handle = unclaimed.remove(Family.nativeName(entry.getValue()));
+            if (handle == null) {
+                throw new DamagedDatabaseException(
+                        db.directory(),
+                        "is damaged: column family '" + entry.getKey() + "' is missing",
+                        null);
+            }
+            families.put(entry.getKey(), new Family(entry.getKey(), entry.getValue(), handle));
+        }
+        return families;
+    }
+
+    private void requireOwnFamilies() throws IOException {
+        for (String name : unclaimed.keySet()) {
+            if (!Family.isNativeName(name)) {
+                throw new ForeignDatabaseException(
+                        db.directory(),
+                        "holds a column family '" + name + "' that this store did not create");
+            }
+        }
+    }
+
+    /**
+     * The log will replay the creation of the families that a crash has taken back. Without space
+     * for new ones, they are created from those that RocksDB still has.
+     */
+    private void adoptEmptyFamilies(SpareFamilies spares) throws IOException {
+        for (Map.Entry<String, ColumnFamilyHandle> family : db.found().entrySet()) {
+            if (unclaimed.containsKey(family.getKey()) && db.isEmpty(family.getValue())) {
+                spares.adopt(Family.idOf(family.getKey()), family.getValue());
+                unclaimed.remove(family.getKey());
+            }
+        }
+    }
+}

@@ -1,0 +1,38 @@
+package io.quorate.kv.rocksdb;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+
+/**
+ * Checks that an open database still has its manifest, and the file {@code CURRENT} that names it.
+ * RocksDB itself reads them only when it opens, but each checkpoint copies them.
+ */
+final class ManifestCheck {
+
+    private static final Pattern CURRENT = Pattern.compile("MANIFEST-\\d+\n");
+
+    private ManifestCheck() {}
+
+    static void requirePresent(Path directory) throws IOException {
+        // RocksDB may switch to a new manifest during the first look.
+        if (!isPresent(directory) && !isPresent(directory)) {
+            throw new DamagedDatabaseException(
+                    directory, "has lost its manifest, or the file CURRENT that names it", null);
+        }
+    }
+
+    private static boolean isPresent(Path directory) throws IOException {
+        try {
+            String current =
+                    Files.readString(directory.resolve("CURRENT"), StandardCharsets.ISO_8859_1);
+            return CURRENT.matcher(current).matches()
+                    && Files.size(directory.resolve(current.strip())) > 0;
+        } catch (NoSuchFileException e) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,74 @@
+package io.quorate.kv.rocksdb;
+
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.rocksdb.ColumnFamilyHandle;
+
+/** Families of RocksDB that are created ahead of their use, and have no name in the store yet. */
+final class SpareFamilies {
+
+    /** At most one spare family is created for this many existing ones. */
+    private static final int SPARE_PART = 8;
+
+    private record Spare(long id, ColumnFamilyHandle handle) {}
+
+    private final NativeDatabase db;
+    private final ArrayDeque<Spare> spare = new ArrayDeque<>();
+
+    /** The spare families that the write in progress has taken. */
+    private final List<Spare> taken = new ArrayList<>();
+
+    /** No family of RocksDB has this id or a larger one. */
+    private long nextId;
+
+    SpareFamilies(NativeDatabase db, Collection<Family> named) {
+        this.db = db;
+        this.nextId = named.stream().mapToLong(family -> family.id() + 1).max().orElse(0);
+    }
+
+    /** Adds an empty family that the last process has left. */
+    void adopt(long id, ColumnFamilyHandle handle) {
+        spare.add(new Spare(id, handle));
+        nextId = Math.max(nextId, id + 1);
+    }
+
+    boolean isEmpty() {
+        return spare.isEmpty();
+    }
+
+    /**
+     * Creates spare families. Each call to RocksDB rewrites the options of all families, so this
+     * creates more at once as their number grows.
+     */
+    void create(int existing) throws IOException {
+        long id = nextId;
+        // Advance first: after a failure the families may exist until the next start, so their ids
+        // must not be reused.
+        nextId += 1 + existing / SPARE_PART;
+        List<String> names = LongStream.range(id, nextId).mapToObj(Family::nativeName).toList();
+        for (ColumnFamilyHandle handle : db.createFamilies(names)) {
+            spare.add(new Spare(id++, handle));
+        }
+    }
+
+    Family take(String name) {
+        Spare next = spare.removeFirst();
+        taken.add(next);
+        return new Family(name, next.id(), next.handle());
+    }
+
+    /** Called when the write that took families has succeeded. */
+    void keepTaken() {
+        taken.clear();
+    }
+
+    /** Called when the write that took families has failed. */
+    void returnTaken() {
+        spare.addAll(taken);
+        taken.clear();
+    }
+}
