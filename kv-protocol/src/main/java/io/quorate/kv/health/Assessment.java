@@ -58,7 +58,7 @@ final class Assessment {
             return new ClusterVerdict(State.NO_QUORUM, 0, List.of(node), OptionalInt.empty());
         }
         return new ClusterVerdict(
-                servingState(List.of(node)),
+                only.getDiskFull() ? State.READ_ONLY : servingState(List.of(node)),
                 only.getNode(),
                 List.of(node),
                 only.getDiskFull() ? OptionalInt.empty() : OptionalInt.of(0));
@@ -81,7 +81,13 @@ final class Assessment {
             State state = rule.canElect(up) ? State.NO_LEADER : State.NO_QUORUM;
             return new ClusterVerdict(state, 0, nodes, OptionalInt.empty());
         }
-        State state = servingState(nodes);
+        // As the leader decides whether to refuse writes.
+        Set<NodeId> storing =
+                new HashSet<>(voters(nodes, node -> node.condition().isUp() && !node.diskFull()));
+        State state =
+                storing.equals(up) || rule.canDecide(storing)
+                        ? servingState(nodes)
+                        : State.READ_ONLY;
         return new ClusterVerdict(
                 state,
                 leader,
@@ -91,14 +97,8 @@ final class Assessment {
                         : OptionalInt.empty());
     }
 
-    /** The state of a cluster that has a leader and a quorum. */
+    /** The state of a cluster that takes writes. */
     private static State servingState(List<NodeVerdict> nodes) {
-        // Leaders refuse writes unless a majority of voters has free disk space, even if their
-        // engine uses other quorums.
-        int withFreeSpace = voters(nodes, node -> !node.diskFull()).size();
-        if (withFreeSpace <= voters(nodes, node -> true).size() / 2) {
-            return State.READ_ONLY;
-        }
         return nodes.stream().allMatch(NodeVerdict::isHealthy) ? State.HEALTHY : State.DEGRADED;
     }
 

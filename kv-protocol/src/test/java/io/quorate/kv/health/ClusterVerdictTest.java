@@ -197,12 +197,17 @@ class ClusterVerdictTest {
     }
 
     @Test
-    void disksNeedAMajorityWhateverTheQuorums() {
+    void fullDisksEndWritesByTheQuorumOfTheEngine() {
         FakeCluster four = new FakeCluster(4, 0).withAll(reply -> reply.setQuorum("simple:3,2"));
         four.with(3, reply -> reply.setDiskFull(true));
         assertThat(four.verdict().state()).isEqualTo(State.DEGRADED);
         four.with(4, reply -> reply.setDiskFull(true));
+        assertThat(four.verdict().state()).isEqualTo(State.DEGRADED);
+        four.withAll(reply -> reply.setQuorum("simple:2,3"));
         assertThat(four.verdict().state()).isEqualTo(State.READ_ONLY);
+
+        FakeCluster fullAndDown = three().with(2, reply -> reply.setDiskFull(true)).lost(3, HOUR);
+        assertThat(fullAndDown.verdict().state()).isEqualTo(State.READ_ONLY);
     }
 
     @Test

@@ -5,7 +5,6 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.support.DurableFiles;
 import java.io.IOException;
 import java.io.StringReader;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
@@ -43,11 +42,7 @@ public final class DivergenceMark {
                                 divergence.majority().toHex()));
     }
 
-    /**
-     * The recorded divergence; empty if there is none, and the state may be served.
-     *
-     * @throws UncheckedIOException if the file cannot be read
-     */
+    /** The recorded divergence; empty if there is none, and the state may be served. */
     public Optional<ConsensusError.Diverged> read() {
         if (!Files.exists(file)) {
             return Optional.empty();
@@ -60,10 +55,8 @@ public final class DivergenceMark {
                             Long.parseLong(fields.getProperty(POSITION, "0")),
                             hex(fields.getProperty(OWN, "")),
                             hex(fields.getProperty(MAJORITY, ""))));
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read " + file, e);
-        } catch (IllegalArgumentException e) {
-            // A crash truncated the file, but its existence still proves the divergence.
+        } catch (IOException | IllegalArgumentException e) {
+            // The file is damaged, but its existence still proves the divergence.
             return Optional.of(new ConsensusError.Diverged(0, Bytes.EMPTY, Bytes.EMPTY));
         }
     }

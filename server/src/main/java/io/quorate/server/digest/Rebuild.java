@@ -1,6 +1,8 @@
 package io.quorate.server.digest;
 
 import io.quorate.api.ConsensusEngine;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineEvent;
 import io.quorate.api.Member;
 import io.quorate.api.Providers;
@@ -168,12 +170,31 @@ public final class Rebuild {
     public boolean loadInto(StateMachine machine) throws IOException {
         Optional<Long> position = position();
         if (position.isPresent() && machine.lastApplied() < position.get()) {
-            try (InputStream state =
-                    new BufferedInputStream(Files.newInputStream(file(position.get())))) {
+            Path file = file(position.get());
+            try (InputStream state = new BufferedInputStream(Files.newInputStream(file))) {
                 machine.restore(position.get(), state);
+            } catch (IOException e) {
+                requireIntact(position.get(), file);
+                throw e;
             }
         }
         return position.isPresent();
+    }
+
+    private static void requireIntact(long position, Path state) {
+        try {
+            check(position, state);
+        } catch (IOException e) {
+            throw new ConsensusException(
+                    new ConsensusError.Corrupt(state.toString(), 0, String.valueOf(e.getMessage())),
+                    e);
+        }
+    }
+
+    /** Whether a file is a received state. */
+    public static boolean isState(Path file) {
+        String name = String.valueOf(file.getFileName());
+        return name.startsWith(PREFIX) && name.endsWith(SUFFIX);
     }
 
     /** The position of the received state, if this node is being rebuilt. */
@@ -182,8 +203,8 @@ public final class Rebuild {
             return Optional.empty();
         }
         try (Stream<Path> files = Files.list(directory)) {
-            return files.map(file -> file.getFileName().toString())
-                    .filter(name -> name.startsWith(PREFIX) && name.endsWith(SUFFIX))
+            return files.filter(Rebuild::isState)
+                    .map(file -> file.getFileName().toString())
                     .map(name -> name.substring(PREFIX.length(), name.length() - SUFFIX.length()))
                     .map(Long::valueOf)
                     .findFirst();

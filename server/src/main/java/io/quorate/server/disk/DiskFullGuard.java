@@ -27,6 +27,9 @@ public final class DiskFullGuard implements NodeService, NodeInfoPart {
     private static final Logger LOG = LoggerFactory.getLogger(DiskFullGuard.class);
     private static final long PERIOD_MILLIS = 1_000;
 
+    /** A voter without a report of its disk counts as down after this long without a message. */
+    private static final long DOWN_MILLIS = 3_000;
+
     private final ConsensusEngine engine;
     private final ReplicatedDatabase database;
     private final LocalDisk disk;
@@ -67,7 +70,9 @@ public final class DiskFullGuard implements NodeService, NodeInfoPart {
                 status.membership().voters().stream()
                         .map(id -> new Voter(id, diskOf(id, status)))
                         .toList();
-        DiskFullPolicy policy = DiskFullPolicy.of(status.node(), voters, id -> matched(status, id));
+        DiskFullPolicy policy =
+                DiskFullPolicy.of(
+                        status.node(), voters, engine.quorum(), id -> matched(status, id));
         database.refuseWrites(policy.refusal());
         policy.successor()
                 .filter(next -> transfer.isDone())
@@ -77,7 +82,15 @@ public final class DiskFullGuard implements NodeService, NodeInfoPart {
     private Disk diskOf(NodeId voter, EngineStatus status) {
         Optional<Boolean> isFull =
                 voter.equals(status.node()) ? Optional.of(disk.isFull()) : peers.isDiskFull(voter);
-        return isFull.map(full -> full ? Disk.FULL : Disk.HAS_SPACE).orElse(Disk.UNKNOWN);
+        return isFull.map(full -> full ? Disk.FULL : Disk.HAS_SPACE)
+                .orElse(isInContact(status, voter) ? Disk.UNKNOWN : Disk.DOWN);
+    }
+
+    private static boolean isInContact(EngineStatus status, NodeId voter) {
+        return status.peers().stream()
+                .filter(peer -> peer.id().equals(voter))
+                .mapToLong(EngineStatus.Peer::sinceContactMillis)
+                .anyMatch(millis -> millis >= 0 && millis < DOWN_MILLIS);
     }
 
     private static long matched(EngineStatus status, NodeId voter) {

@@ -2,10 +2,12 @@ package io.quorate.server.disk;
 
 import io.quorate.api.ConsensusError;
 import io.quorate.api.NodeId;
-import java.util.ArrayList;
+import io.quorate.api.QuorumRule;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
@@ -24,37 +26,56 @@ record DiskFullPolicy(Optional<ConsensusError> refusal, Optional<NodeId> success
     enum Disk {
         HAS_SPACE,
         FULL,
-        UNKNOWN
+        /** The voter is in contact, but has not reported its disk. It counts as having space. */
+        UNKNOWN,
+        /** The voter is not in contact, so it stores nothing. */
+        DOWN
     }
 
     /** A voter and its disk. */
     record Voter(NodeId id, Disk disk) {}
 
     /**
-     * Decides for the leader {@code self}. Writes continue as long as a majority may have free
-     * space: a voter without a recent report counts as not full.
+     * Decides for the leader {@code self}. Writes continue as long as the voters that are up and
+     * not full form a quorum that decides.
      *
+     * @param quorum the rule in the notation of {@link QuorumRule}; a majority if it is unknown
      * @param matched the last position that the log of a voter is known to have
      */
-    static DiskFullPolicy of(NodeId self, List<Voter> voters, ToLongFunction<NodeId> matched) {
-        List<NodeId> full = new ArrayList<>();
-        List<NodeId> free = new ArrayList<>();
-        for (Voter voter : voters) {
-            if (voter.disk() == Disk.FULL) {
-                full.add(voter.id());
-            } else if (voter.disk() == Disk.HAS_SPACE) {
-                free.add(voter.id());
-            }
-        }
-        boolean majority = voters.size() - full.size() > voters.size() / 2;
-        if (majority && !full.contains(self)) {
+    static DiskFullPolicy of(
+            NodeId self, List<Voter> voters, String quorum, ToLongFunction<NodeId> matched) {
+        List<NodeId> full = ids(voters, disk -> disk == Disk.FULL);
+        if (full.isEmpty()) {
             return ACCEPT_WRITES;
         }
+        List<NodeId> all = ids(voters, disk -> true);
+        QuorumRule rule =
+                QuorumRule.find(quorum, all)
+                        .or(() -> QuorumRule.find(QuorumRule.MAJORITY, all))
+                        .orElseThrow();
+        boolean canDecide =
+                rule.canDecide(
+                        Set.copyOf(
+                                ids(
+                                        voters,
+                                        disk -> disk == Disk.HAS_SPACE || disk == Disk.UNKNOWN)));
+        if (canDecide && !full.contains(self)) {
+            return ACCEPT_WRITES;
+        }
+        // A full disk still has room for a vote. Without a quorum to elect, reads would end too.
+        boolean canElect = rule.canElect(Set.copyOf(ids(voters, disk -> disk != Disk.DOWN)));
         Optional<NodeId> successor =
-                majority ? free.stream().max(Comparator.comparingLong(matched)) : Optional.empty();
+                canDecide && canElect
+                        ? ids(voters, disk -> disk == Disk.HAS_SPACE).stream()
+                                .max(Comparator.comparingLong(matched))
+                        : Optional.empty();
         return successor.isPresent()
                 ? new DiskFullPolicy(Optional.empty(), successor)
                 : new DiskFullPolicy(Optional.of(refusal(full)), Optional.empty());
+    }
+
+    private static List<NodeId> ids(List<Voter> voters, Predicate<Disk> which) {
+        return voters.stream().filter(voter -> which.test(voter.disk())).map(Voter::id).toList();
     }
 
     private static ConsensusError refusal(List<NodeId> full) {

@@ -8,11 +8,13 @@ import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.Part;
 import io.quorate.server.disk.Reserve.Space;
 import io.quorate.server.lifecycle.NodeService;
+import io.quorate.server.status.ConcernKind;
 import io.quorate.server.status.StatusPart;
 import io.quorate.server.thread.Scheduler;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,6 +27,9 @@ public final class DiskMonitor implements LocalDisk, NodeService, StatusPart {
     /** The period for summing the sizes of the data files, of which there may be many. */
     private static final long DATA_PERIOD_MILLIS = 10_000;
 
+    /** The time without a successful check after which the disk needs a person. */
+    private static final long UNCHECKED_NANOS = TimeUnit.MINUTES.toNanos(1);
+
     /** The name of the setting for the size of a log segment, in the storages that have it. */
     private static final String SEGMENT_BYTES = "segment_bytes";
 
@@ -33,6 +38,8 @@ public final class DiskMonitor implements LocalDisk, NodeService, StatusPart {
     private final Reserve reserve;
     private final DataFiles data;
     private volatile Space space = Space.UNLIMITED;
+    private volatile Optional<String> refusedWrite = Optional.empty();
+    private volatile long checkedNanos;
     private volatile OptionalLong dataBytes = OptionalLong.empty();
 
     /**
@@ -56,31 +63,73 @@ public final class DiskMonitor implements LocalDisk, NodeService, StatusPart {
 
     @Override
     public void start() {
+        checkedNanos = scheduler.nanoTime();
         scheduler.everyBlocking(PERIOD_MILLIS, () -> check(reserve::check));
         scheduler.everyBlocking(DATA_PERIOD_MILLIS, this::sumData);
     }
 
     @Override
     public boolean isFull() {
-        return space.full();
+        return space.full() || refusedWrite.isPresent();
+    }
+
+    /**
+     * Sets why the log or the store cannot write, which makes the disk count as full whatever the
+     * file system reports; empty if both can.
+     */
+    void setRefusedWrite(Optional<String> reason) {
+        if (reason.isPresent() != refusedWrite.isPresent() && !space.full()) {
+            reason.ifPresentOrElse(
+                    why ->
+                            LOG.error(
+                                    "node {} counts its disk as full, since {}",
+                                    config.self(),
+                                    why),
+                    () -> LOG.info("node {} can write its files again", config.self()));
+        }
+        refusedWrite = reason;
+    }
+
+    private Optional<String> whyFull() {
+        Space now = space;
+        return now.full() ? Optional.of(now.figures()) : refusedWrite;
     }
 
     /** Why this node should not take on work that needs space; empty if it has space. */
     public Optional<String> lackOfSpace() {
-        Space now = space;
-        return now.full()
-                ? Optional.of("has a full disk: " + now.figures() + "; free some space first")
-                : Optional.empty();
+        return whyFull().map(why -> "has a full disk: " + why + "; free some space first");
     }
 
     @Override
     public void addTo(StatusReply.Builder status) {
         Space now = space;
-        if (now.full()) {
-            StatusPart.explain(status, "its disk is full: " + now.figures());
-        }
+        Optional<String> full = whyFull();
+        full.ifPresent(why -> StatusPart.explain(status, "its disk is full: " + why));
         dataBytes.ifPresent(status::setDataBytes);
-        status.setDiskSize(now.sizeBytes()).setDiskFree(now.freeBytes()).setDiskFull(now.full());
+        status.setDiskSize(now.sizeBytes())
+                .setDiskFree(now.freeBytes())
+                .setDiskFull(full.isPresent());
+        addConcerns(status, now);
+    }
+
+    private void addConcerns(StatusReply.Builder status, Space now) {
+        String disk = "the disk of node " + config.self() + " at " + config.dataDirectory();
+        if (now.isNearlyFull()) {
+            StatusPart.concern(
+                    status,
+                    ConcernKind.DISK_LOW,
+                    disk + " is nearly full",
+                    "delete other files on it, or enlarge it",
+                    "");
+        }
+        if (scheduler.nanoTime() - checkedNanos > UNCHECKED_NANOS) {
+            StatusPart.concern(
+                    status,
+                    ConcernKind.DISK_CHECK,
+                    disk + " cannot be checked: it hangs or fails",
+                    "check the disk and the node's log",
+                    "");
+        }
     }
 
     private void sumData() {
@@ -99,6 +148,7 @@ public final class DiskMonitor implements LocalDisk, NodeService, StatusPart {
         Space before = space;
         try {
             space = check.run();
+            checkedNanos = scheduler.nanoTime();
         } catch (IOException e) {
             LOG.warn("node {} cannot check its disk: {}", config.self(), e.toString());
         }

@@ -49,6 +49,11 @@ final class Reserve {
         /** The result for a node that stores nothing on disk. */
         static final Space UNLIMITED = new Space(0, 0, 0, false, false);
 
+        /** Whether writes will be refused after a little more data. */
+        boolean isNearlyFull() {
+            return !full && freeBytes < 2 * neededBytes;
+        }
+
         /** The free and the needed space, as a phrase for messages. */
         String figures() {
             return String.format(

@@ -18,6 +18,7 @@ import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
 import io.quorate.api.ReservedGroups;
 import io.quorate.api.StateMachine;
+import io.quorate.api.support.Shortage;
 import io.quorate.kv.protocol.SharedTask;
 import io.quorate.server.thread.DaemonThreads;
 import java.util.ArrayList;
@@ -135,11 +136,7 @@ public final class StandaloneEngine implements ConsensusEngine {
     /** The state of the store is unknown until it is opened again, so nothing more is applied. */
     private void fail(List<Proposal> batch, Throwable thrown) {
         LOG.error("the store failed; nothing is written until a restart", thrown);
-        ConsensusError error =
-                thrown instanceof ConsensusException known
-                                && known.error() instanceof ConsensusError.Corrupt damage
-                        ? damage
-                        : new ConsensusError.StorageFailed("the store failed: " + thrown);
+        ConsensusError error = errorOf(thrown);
         failure = Optional.of(error);
         batch.forEach(proposal -> proposal.result().complete(new ProposalResult.Unknown(error)));
         EngineEvent event =
@@ -152,6 +149,16 @@ public final class StandaloneEngine implements ConsensusEngine {
                         Optional.empty(),
                         error.message());
         listeners.forEach(listener -> listener.onEvent(event));
+    }
+
+    private static ConsensusError errorOf(Throwable thrown) {
+        if (thrown instanceof ConsensusException known
+                && known.error() instanceof ConsensusError.Corrupt damage) {
+            return damage;
+        }
+        return Shortage.of(thrown).isPresent()
+                ? new ConsensusError.DiskFull("the store cannot write: " + thrown.getMessage())
+                : new ConsensusError.StorageFailed("the store failed: " + thrown);
     }
 
     /** The only replica is up to date in every mode. */

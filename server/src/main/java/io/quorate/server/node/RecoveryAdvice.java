@@ -6,6 +6,8 @@ import io.quorate.api.support.DirectoryLock;
 import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.ShellWord;
+import io.quorate.server.digest.Rebuild;
+import io.quorate.server.repair.StoreFolder;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
@@ -45,10 +47,7 @@ public final class RecoveryAdvice {
     /** The advice after {@code error}; empty if the message of the error is enough. */
     public Optional<String> of(ConsensusError error) {
         if (error instanceof ConsensusError.Corrupt damage) {
-            return Optional.of(
-                    isInStore(config.dataDirectory(), damage)
-                            ? rebuildAdvice()
-                            : replacementAdvice());
+            return Optional.of(damageAdvice(damage));
         }
         if (error instanceof ConsensusError.Diverged) {
             return Optional.of(rebuildAdvice());
@@ -73,14 +72,26 @@ public final class RecoveryAdvice {
                 + "; if it is the only node, restore a backup instead";
     }
 
+    private String damageAdvice(ConsensusError.Corrupt damage) {
+        if (new StoreFolder(config.dataDirectory()).firstDenied().isPresent()) {
+            return ownerAdvice() + " && chmod -R u+rwX " + config.dataDirectory();
+        }
+        return isInStore(config.dataDirectory(), damage) || Rebuild.isState(Path.of(damage.file()))
+                ? rebuildAdvice()
+                : replacementAdvice();
+    }
+
+    private String ownerAdvice() {
+        return "give its files to the user who runs the node: sudo chown -R "
+                + System.getProperty("user.name")
+                + " "
+                + config.dataDirectory();
+    }
+
     /** The advice for undamaged files that this process cannot open. */
     private Optional<String> accessAdvice(String detail) {
         if (detail.contains(AccessDeniedException.class.getSimpleName())) {
-            return Optional.of(
-                    "give its files to the user who runs the node: sudo chown -R "
-                            + System.getProperty("user.name")
-                            + " "
-                            + config.dataDirectory());
+            return Optional.of(ownerAdvice());
         }
         return Stream.of(NodeConfig.CONSENSUS_FOLDER, NodeConfig.STORE_FOLDER)
                         .anyMatch(this::isLocked)

@@ -28,7 +28,9 @@ final class DamagedStore {
                 throw new IOException("it is a link, and a new store would be on another disk");
             }
             delete();
-            DurableFiles.move(store, aside);
+            if (Files.exists(store)) {
+                DurableFiles.move(store, aside);
+            }
         } catch (IOException e) {
             throw new ConsensusException(
                     new ConsensusError.Corrupt(

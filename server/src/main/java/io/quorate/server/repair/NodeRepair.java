@@ -8,6 +8,7 @@ import io.quorate.api.Settings;
 import io.quorate.api.StorageContext;
 import io.quorate.api.StorageProvider;
 import io.quorate.kv.KvStore;
+import io.quorate.kv.KvStoreProvider;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.runtime.repair.RepairableGroup;
@@ -85,14 +86,22 @@ public final class NodeRepair {
     }
 
     /**
-     * Starts the node, after as many repairs as it takes. Blocks while a repair waits for peers.
+     * Starts the node, after as many repairs as it takes. Blocks while a repair waits for peers, or
+     * the start waits for disk space.
      */
     public <T> T start(Supplier<T> node) {
+        StoreFolder store = new StoreFolder(config.dataDirectory());
+        store.requireAccess();
+        if (config.mode() == DeploymentMode.STANDALONE
+                && KvStoreProvider.all().named(config.store()).survivesProcess()) {
+            store.requireNotLost();
+        }
         if (mark.isSet() && isOn(config)) {
             probes.start();
         }
         try {
-            return withRepairs(node, this::repair);
+            return SpaceWait.start(
+                    config.self(), () -> withRepairs(node, this::repair), probes::start);
         } finally {
             probes.stop();
         }

@@ -20,6 +20,8 @@ public enum ConcernKind {
     SNAPSHOT_FAILURE,
     /** The disk will soon have no space for writes. */
     DISK_LOW,
+    /** The check of the disk has hung or failed for a minute. */
+    DISK_CHECK,
     /** The replicas' states differ, and no majority shows which is right. */
     STATES_DIFFER,
     /** A change of engine makes no progress. */

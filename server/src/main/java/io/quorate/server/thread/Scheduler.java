@@ -13,7 +13,10 @@ public interface Scheduler {
     /** Runs a task after a delay. Any thread may call it. */
     void after(long delayMillis, Runnable task);
 
-    /** Runs a task that may block, such as on a file. Such tasks share a second thread. */
+    /**
+     * Runs a task that may block, such as on a file. Such tasks may run concurrently, so one that
+     * hangs delays no other.
+     */
     void blocking(Runnable task);
 
     /** The monotonic clock, as {@link System#nanoTime}. */

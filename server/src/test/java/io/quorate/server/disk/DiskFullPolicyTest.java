@@ -8,17 +8,24 @@ import io.quorate.server.disk.DiskFullPolicy.Disk;
 import io.quorate.server.disk.DiskFullPolicy.Voter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DiskFullPolicyTest {
 
     /** What node 1 does as the leader of voters with these disks; the last is furthest. */
     private static DiskFullPolicy led(Disk... disks) {
+        return led("majority", disks);
+    }
+
+    private static DiskFullPolicy led(String quorum, Disk... disks) {
         List<Voter> voters = new ArrayList<>();
         for (Disk disk : disks) {
             voters.add(new Voter(NodeId.of(voters.size() + 1), disk));
         }
-        return DiskFullPolicy.of(NodeId.of(1), voters, NodeId::value);
+        return DiskFullPolicy.of(NodeId.of(1), voters, quorum, NodeId::value);
     }
 
     private static void assertTaken(DiskFullPolicy writers) {
@@ -61,5 +68,38 @@ class DiskFullPolicyTest {
         assertThat(writers.successor()).contains(NodeId.of(3));
         assertThat(led(Disk.FULL, Disk.HAS_SPACE, Disk.UNKNOWN).successor()).contains(NodeId.of(2));
         assertThat(led(Disk.FULL, Disk.UNKNOWN, Disk.UNKNOWN).refusal()).isPresent();
+    }
+
+    /** The disks of nodes 1, 2, ...: + has space, F is full, - is down. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "majority | +F- | refuses",
+                "majority | +-- | accepts",
+                "majority | F+- | refuses",
+                "majority | ++F+- | accepts",
+                "unknown | +FF | refuses",
+                "simple:3,3 | ++F | refuses",
+                "simple:3,3 | F++ | refuses",
+                "simple:4,2 | ++FFF | accepts",
+                "simple:4,2 | FFF++ | transfers",
+                "simple:4,2 | F++-- | refuses",
+                "weighted:1=1,2=1,3=3 | ++F | refuses",
+                "weighted:1=3,2=1,3=1 | +FF | accepts",
+                "grid:2x2 | +F+F | accepts",
+                "grid:2x2 | ++FF | refuses",
+                "grid:2x2 | F+F+ | transfers"
+            })
+    void theQuorumOfTheEngineDecides(String quorum, String disks, String expected) {
+        Map<Character, Disk> kinds = Map.of('+', Disk.HAS_SPACE, 'F', Disk.FULL, '-', Disk.DOWN);
+        DiskFullPolicy policy =
+                led(
+                        quorum,
+                        disks.chars()
+                                .mapToObj(sign -> kinds.get((char) sign))
+                                .toArray(Disk[]::new));
+        assertThat(policy.refusal().isPresent()).isEqualTo(expected.equals("refuses"));
+        assertThat(policy.successor().isPresent()).isEqualTo(expected.equals("transfers"));
     }
 }

@@ -1,0 +1,165 @@
+package io.quorate.server.disk;
+
+import io.quorate.api.ConsensusEngine;
+import io.quorate.api.ConsensusException;
+import io.quorate.api.EngineEvent;
+import io.quorate.api.NodeId;
+import io.quorate.kv.KvException;
+import io.quorate.kv.KvStore;
+import io.quorate.kv.v1.StatusReply;
+import io.quorate.runtime.generation.StoredGroup;
+import io.quorate.server.lifecycle.NodeService;
+import io.quorate.server.lifecycle.Replicated;
+import io.quorate.server.status.ConcernKind;
+import io.quorate.server.status.StatusPart;
+import io.quorate.server.thread.Scheduler;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+import java.io.UncheckedIOException;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reports a node whose snapshots fail, or will for lack of space: its log then grows until the disk
+ * is full. Retries a failed snapshot, since the engine would wait for much more log first.
+ */
+@Singleton
+@Replicated
+final class SnapshotWatch implements NodeService, StatusPart {
+
+    private static final long SPACE_PERIOD_MILLIS = 1_000;
+    private static final long SIZE_PERIOD_MILLIS = 10_000;
+    private static final long RETRY_MILLIS_MIN = 5_000;
+
+    /** An attempt may write much before it fails, so the delay doubles up to this. */
+    private static final long RETRY_MILLIS_MAX = 120_000;
+
+    private static final String COMMAND = "quorate cluster snapshot";
+
+    /** The first of the failures since the last snapshot, or since they changed their kind. */
+    private record Failure(boolean lacksSpace, String detail) {}
+
+    private final NodeId self;
+    private final ConsensusEngine engine;
+    private final LongSupplier spareBytes;
+    private final LongSupplier stateBytes;
+    private final Scheduler scheduler;
+
+    private volatile long knownStateBytes;
+    private volatile boolean isCramped;
+    private volatile @Nullable Failure failure;
+
+    /** Raised with each snapshot and each failure, so that stale retries do nothing. */
+    private long outcomes;
+
+    private long retryMillis = RETRY_MILLIS_MIN;
+
+    @Inject
+    SnapshotWatch(
+            NodeId self,
+            ConsensusEngine engine,
+            StoredGroup log,
+            KvStore store,
+            Scheduler scheduler) {
+        this(self, engine, log.storage()::spareBytes, () -> bytesOf(store), scheduler);
+    }
+
+    SnapshotWatch(
+            NodeId self,
+            ConsensusEngine engine,
+            LongSupplier spareBytes,
+            LongSupplier stateBytes,
+            Scheduler scheduler) {
+        this.self = self;
+        this.engine = engine;
+        this.spareBytes = spareBytes;
+        this.stateBytes = stateBytes;
+        this.scheduler = scheduler;
+    }
+
+    private static long bytesOf(KvStore store) {
+        long bytes = 0;
+        for (String family : store.columnFamilies()) {
+            try {
+                bytes += store.size(family).bytes();
+            } catch (KvException | ConsensusException | UncheckedIOException unknown) {
+                // The family was dropped meanwhile, or is damaged, which the scrub reports.
+            }
+        }
+        return bytes;
+    }
+
+    @Override
+    public void start() {
+        engine.addListener(this::onEvent);
+        scheduler.everyBlocking(SIZE_PERIOD_MILLIS, () -> knownStateBytes = stateBytes.getAsLong());
+        // After a compaction, even a checkpoint copies the entire store.
+        scheduler.everyBlocking(
+                SPACE_PERIOD_MILLIS, () -> isCramped = spareBytes.getAsLong() < knownStateBytes);
+    }
+
+    private void onEvent(EngineEvent event) {
+        switch (event.kind()) {
+            case SNAPSHOT_TAKEN, SNAPSHOT_INSTALLED -> succeeded();
+            case SNAPSHOT_LACKS_SPACE -> failed(new Failure(true, event.detail()));
+            case SNAPSHOT_FAILED -> failed(new Failure(false, event.detail()));
+            default -> {}
+        }
+    }
+
+    private synchronized void succeeded() {
+        outcomes++;
+        failure = null;
+        retryMillis = RETRY_MILLIS_MIN;
+    }
+
+    private synchronized void failed(Failure newest) {
+        Failure known = failure;
+        if (known == null || known.lacksSpace() != newest.lacksSpace()) {
+            failure = newest;
+        }
+        long seen = ++outcomes;
+        scheduler.after(retryMillis, () -> retry(seen));
+        retryMillis = Math.min(RETRY_MILLIS_MAX, 2 * retryMillis);
+    }
+
+    private synchronized boolean isLastOutcome(long seen) {
+        return seen == outcomes;
+    }
+
+    /** A snapshot that is already current succeeds without an event. */
+    private void retry(long seen) {
+        if (isLastOutcome(seen)) {
+            engine.snapshot()
+                    .thenRun(
+                            () -> {
+                                if (isLastOutcome(seen)) {
+                                    succeeded();
+                                }
+                            });
+        }
+    }
+
+    @Override
+    public void addTo(StatusReply.Builder status) {
+        Failure known = failure;
+        if (isCramped || (known != null && known.lacksSpace())) {
+            StatusPart.concern(
+                    status,
+                    ConcernKind.SNAPSHOT_ROOM,
+                    "node "
+                            + self
+                            + " has no room for a snapshot, without which its log keeps growing",
+                    "free as much disk space as its store takes, or enlarge the disk; then take a snapshot",
+                    COMMAND);
+        }
+        if (known != null && !known.lacksSpace()) {
+            StatusPart.concern(
+                    status,
+                    ConcernKind.SNAPSHOT_FAILURE,
+                    "the snapshots of node " + self + " fail (" + known.detail() + ")",
+                    "remove the cause, and take a snapshot",
+                    COMMAND);
+        }
+    }
+}

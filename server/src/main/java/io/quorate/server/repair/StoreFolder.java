@@ -1,0 +1,106 @@
+package io.quorate.server.repair;
+
+import io.quorate.api.ConsensusError;
+import io.quorate.api.support.DirectoryLock;
+import io.quorate.api.support.DurableFiles;
+import io.quorate.server.config.NodeConfig;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.AccessMode;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.spi.FileSystemProvider;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The checks of a node's store that must precede its opening. */
+public final class StoreFolder {
+
+    /** Exists once a standalone node has had a store, since no log could tell that it is lost. */
+    private static final String MARKER = "has-store";
+
+    /** At the root of some file systems, and accessible only to root. */
+    private static final String LOST_AND_FOUND = "lost+found";
+
+    private static final Logger LOG = LoggerFactory.getLogger(StoreFolder.class);
+
+    private final Path store;
+    private final Path marker;
+
+    public StoreFolder(Path dataDirectory) {
+        this.store = dataDirectory.resolve(NodeConfig.STORE_FOLDER);
+        this.marker = dataDirectory.resolve(MARKER);
+    }
+
+    /** A file or folder of the store for which this process lacks a permission that it needs. */
+    public Optional<Path> firstDenied() {
+        return firstDenied(store);
+    }
+
+    private static Optional<Path> firstDenied(Path path) {
+        boolean isFolder = Files.isDirectory(path);
+        try {
+            FileSystemProvider files = path.getFileSystem().provider();
+            files.checkAccess(path, AccessMode.READ);
+            if (isFolder || path.endsWith(DirectoryLock.NAME)) {
+                files.checkAccess(path, AccessMode.WRITE);
+            }
+        } catch (IOException e) {
+            return e instanceof AccessDeniedException ? Optional.of(path) : Optional.empty();
+        }
+        return isFolder
+                ? entries(path).stream().flatMap(entry -> firstDenied(entry).stream()).findFirst()
+                : Optional.empty();
+    }
+
+    private static List<Path> entries(Path folder) {
+        try (Stream<Path> entries = Files.list(folder)) {
+            return entries.filter(entry -> !entry.endsWith(LOST_AND_FOUND)).toList();
+        } catch (IOException | UncheckedIOException absent) {
+            return List.of();
+        }
+    }
+
+    /**
+     * Throws {@link ConsensusError.Corrupt} if a permission is missing. No repair follows: the
+     * files may be intact, and in use by another user's process.
+     */
+    void requireAccess() {
+        Optional<Path> denied = firstDenied();
+        if (denied.isPresent()) {
+            throw new ConsensusError.Corrupt(denied.get().toString(), 0, "permission is denied")
+                    .asException();
+        }
+    }
+
+    /** Throws {@link ConsensusError.Corrupt} if the store was {@link #mark marked}, and is gone. */
+    void requireNotLost() {
+        if (Files.exists(marker)
+                && entries(store).stream().allMatch(entry -> entry.endsWith(DirectoryLock.NAME))) {
+            throw new ConsensusError.Corrupt(
+                            store.toString(),
+                            0,
+                            "the store is missing (to start with an empty one, delete "
+                                    + marker
+                                    + ")")
+                    .asException();
+        }
+    }
+
+    /** Records that the store exists, if it has files. */
+    void mark() {
+        try {
+            if (!Files.exists(marker)
+                    && entries(store).stream()
+                            .anyMatch(entry -> !entry.endsWith(DirectoryLock.NAME))) {
+                DurableFiles.write(marker, "");
+            }
+        } catch (IOException e) {
+            LOG.warn("{} cannot be written: {}", marker, e.toString());
+        }
+    }
+}

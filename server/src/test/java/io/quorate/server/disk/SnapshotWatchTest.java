@@ -1,0 +1,97 @@
+package io.quorate.server.disk;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.reflect.Reflection;
+import io.quorate.api.ConsensusEngine;
+import io.quorate.api.EngineEvent;
+import io.quorate.api.EngineListener;
+import io.quorate.api.NodeId;
+import io.quorate.kv.v1.StatusReply;
+import io.quorate.server.thread.ManualScheduler;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class SnapshotWatchTest {
+
+    private final ManualScheduler scheduler = new ManualScheduler(0);
+    private final List<EngineListener> listeners = new ArrayList<>();
+    private final List<CompletableFuture<Long>> requests = new ArrayList<>();
+    private long spareBytes = 1_000;
+    private final SnapshotWatch watch =
+            new SnapshotWatch(NodeId.of(1), engine(), () -> spareBytes, () -> 500, scheduler);
+
+    /** An engine that only collects listeners and requests for snapshots. */
+    private ConsensusEngine engine() {
+        return Reflection.newProxy(
+                ConsensusEngine.class,
+                (self, method, arguments) -> {
+                    if (method.getName().equals("addListener")) {
+                        listeners.add((EngineListener) arguments[0]);
+                        return null;
+                    }
+                    assertThat(method.getName()).isEqualTo("snapshot");
+                    requests.add(new CompletableFuture<>());
+                    return requests.get(requests.size() - 1);
+                });
+    }
+
+    @BeforeEach
+    void start() {
+        watch.start();
+        scheduler.advance(0);
+    }
+
+    private void happens(EngineEvent.Kind kind) {
+        listeners
+                .get(0)
+                .onEvent(
+                        new EngineEvent(
+                                kind, NodeId.of(1), 0, 1, 1, Optional.empty(), "the cause"));
+    }
+
+    private List<String> concerns() {
+        StatusReply.Builder status = StatusReply.newBuilder();
+        watch.addTo(status);
+        return status.getConcernsList().stream().map(concern -> concern.getKind()).toList();
+    }
+
+    @Test
+    void lessSpareSpaceThanTheStoreTakesIsAConcernBeforeAnySnapshotFails() {
+        assertThat(concerns()).isEmpty();
+        spareBytes = 499;
+        scheduler.advance(1_000);
+        assertThat(concerns()).containsExactly("snapshot-room");
+        spareBytes = 500;
+        scheduler.advance(1_000);
+        assertThat(concerns()).isEmpty();
+    }
+
+    @Test
+    void aFailureIsAConcernAndIsRetriedLessAndLessOftenUntilASnapshotSucceeds() {
+        happens(EngineEvent.Kind.SNAPSHOT_LACKS_SPACE);
+        assertThat(concerns()).containsExactly("snapshot-room");
+        scheduler.advance(5_000);
+        assertThat(requests).hasSize(1);
+        happens(EngineEvent.Kind.SNAPSHOT_FAILED);
+        assertThat(concerns()).containsExactly("snapshot-failure");
+        scheduler.advance(9_999);
+        assertThat(requests).hasSize(1);
+        scheduler.advance(1);
+        requests.get(1).complete(1L);
+        assertThat(concerns()).isEmpty();
+    }
+
+    @Test
+    void aSnapshotFromAPeerEndsTheConcernAndTheRetries() {
+        happens(EngineEvent.Kind.SNAPSHOT_FAILED);
+        happens(EngineEvent.Kind.SNAPSHOT_INSTALLED);
+        scheduler.advance(600_000);
+        assertThat(concerns()).isEmpty();
+        assertThat(requests).isEmpty();
+    }
+}
