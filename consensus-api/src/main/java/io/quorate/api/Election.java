@@ -1,0 +1,106 @@
+package io.quorate.api;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Elects one instance of an application, for work that only one may do.
+ *
+ * <pre>{@code
+ * Election election =
+ *         Election.builder(self, members, Path.of("data"))
+ *                 .onElected(token -> job.start(token))
+ *                 .onDeposed(job::stop)
+ *                 .start();
+ * Runtime.getRuntime().addShutdownHook(new Thread(election::close));
+ * }</pre>
+ *
+ * <p>An instance that is paused or cut off learns late that another one leads. So each election
+ * gives the winner a <em>fencing token</em>, which is greater than all earlier ones of the group,
+ * also after restarts and changes of engine. Send it with each write, and let the receiver refuse a
+ * token below the greatest that it has seen.
+ *
+ * <p>The callbacks alternate, and run on one thread, which keeps the process alive until the
+ * election is closed or its replica stops. Every method can be called by any thread, and from a
+ * callback.
+ */
+public final class Election implements AutoCloseable {
+
+    private final Replica replica;
+    private final ElectionLoop loop;
+    private final boolean ownsReplica;
+
+    Election(Replica replica, ElectionLoop loop, boolean ownsReplica) {
+        this.replica = replica;
+        this.loop = loop;
+        this.ownsReplica = ownsReplica;
+    }
+
+    /**
+     * Creates a builder for an election with a replica of its own.
+     *
+     * @param self this instance's ID
+     * @param members all instances, including this one; the list must be the same on each
+     * @param folder the directory for its votes, which must survive restarts
+     */
+    public static ElectionBuilder builder(NodeId self, List<Member> members, Path folder) {
+        return new ElectionBuilder(Replica.builder(self, members, folder, emptyStateMachine()));
+    }
+
+    /**
+     * Creates a builder for an election among an application's replicas: the instance whose replica
+     * leads is elected. Each replica needs one election. Close it just before the replica.
+     */
+    public static ElectionBuilder builder(Replica replica) {
+        return new ElectionBuilder(replica);
+    }
+
+    /** Creates a state machine without state, for a replica that only serves an election. */
+    public static StateMachine emptyStateMachine() {
+        return new EmptyStateMachine();
+    }
+
+    /** The instance that leads, as far as this one knows; empty during an election. */
+    public Optional<NodeId> leader() {
+        return replica.engine().status().leader();
+    }
+
+    /**
+     * This instance's fencing token, if it believes that it is elected. The token is present from
+     * just before {@code onElected}, and may disappear before {@code onDeposed} runs.
+     */
+    public OptionalLong token() {
+        return loop.token();
+    }
+
+    /**
+     * Runs {@code onDeposed}, and then hands leadership to another instance. This one may be
+     * elected again, with a new token: at once if no other can take over, or if it has the highest
+     * priority.
+     *
+     * @return completes with whether another instance took over; false if this one did not lead. It
+     *     completes only after the running callback has returned, so a callback must not wait for
+     *     it
+     */
+    public CompletionStage<Boolean> resign() {
+        return loop.resign();
+    }
+
+    /** The replica, for its status, its metrics and its members. */
+    public Replica replica() {
+        return replica;
+    }
+
+    /**
+     * Resigns for good, and closes the replica if the election has created it. Waits up to {@value
+     * ElectionLoop#STOP_SECONDS_MAX} seconds for the callbacks and the hand-over; called from a
+     * callback, it returns at once, and the rest follows.
+     */
+    @Override
+    public void close() {
+        loop.stop(ownsReplica ? replica::close : () -> {});
+    }
+}
