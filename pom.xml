@@ -57,6 +57,8 @@
     <module>transport-thrift</module>
     <module>kv-rocksdb</module>
     <module>process</module>
+    <module>consensus-micrometer</module>
+    <module>spring-boot-starter</module>
     <module>bench</module>
     <module>server</module>
     <module>cli</module>
@@ -153,6 +155,16 @@
       <dependency>
         <groupId>io.quorate</groupId>
         <artifactId>consensus-paxos</artifactId>
+        <version>${revision}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>consensus-micrometer</artifactId>
+        <version>${revision}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>quorate-spring-boot-starter</artifactId>
         <version>${revision}</version>
       </dependency>
       <dependency>

@@ -30,6 +30,10 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
+      <artifactId>consensus-micrometer</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
       <artifactId>kv-storage-api</artifactId>
     </dependency>
     <dependency>

@@ -4,7 +4,10 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.micronaut.context.annotation.Bean;
 import io.micronaut.context.annotation.Factory;
+import io.quorate.api.ConsensusEngine;
+import io.quorate.api.Transport;
 import jakarta.inject.Singleton;
+import java.util.Optional;
 
 /** Creates the registry of this node's metrics, and binds the node to it. */
 @Factory
@@ -16,7 +19,11 @@ final class MetricsFactory {
 
     @Singleton
     @Bean(preDestroy = "close")
-    Metrics metrics(PrometheusMeterRegistry registry, NodeView view) {
-        return new Metrics(registry, view);
+    Metrics metrics(
+            PrometheusMeterRegistry registry,
+            NodeView view,
+            ConsensusEngine engine,
+            Optional<Transport> transport) {
+        return new Metrics(registry, view, new EngineValues(engine, transport));
     }
 }

@@ -1,0 +1,74 @@
+package io.quorate.micrometer;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tag;
+import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import io.quorate.api.EngineStatus;
+import io.quorate.api.PeerLink;
+import io.quorate.api.Replica;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/**
+ * The metrics of a {@link Replica}, under the names that the server uses. They follow changes of
+ * members and of engine.
+ *
+ * <pre>{@code
+ * new ReplicaMetrics(replica).bindTo(registry);
+ * }</pre>
+ */
+public final class ReplicaMetrics implements MeterBinder, AutoCloseable {
+
+    private final Replica replica;
+    private final Tags tags;
+    private final List<ReplicaMeters> bound = new CopyOnWriteArrayList<>();
+
+    /** Creates the metrics of a replica, without tags. */
+    public ReplicaMetrics(Replica replica) {
+        this(replica, Tags.empty());
+    }
+
+    /** Creates the metrics with tags, which tell several replicas in one registry apart. */
+    public ReplicaMetrics(Replica replica, Iterable<Tag> tags) {
+        this.replica = replica;
+        this.tags = Tags.of(tags);
+    }
+
+    @Override
+    public void bindTo(MeterRegistry registry) {
+        ReplicaMeters meters = new ReplicaMeters(registry, tags, new Source(replica));
+        bound.add(meters);
+        replica.engine().addListener(event -> meters.update());
+        meters.update();
+    }
+
+    /** Removes the meters from their registries, so that another replica can take their names. */
+    @Override
+    public void close() {
+        bound.forEach(ReplicaMeters::close);
+    }
+
+    private record Source(Replica replica) implements MeterSource {
+        @Override
+        public EngineStatus status() {
+            return replica.engine().status();
+        }
+
+        @Override
+        public Map<String, Long> counters() {
+            return replica.engine().counters();
+        }
+
+        @Override
+        public List<PeerLink> links() {
+            return replica.links();
+        }
+
+        @Override
+        public boolean isRunning() {
+            return status().health() == EngineStatus.Health.RUNNING && replica.failure().isEmpty();
+        }
+    }
+}

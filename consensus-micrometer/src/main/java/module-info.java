@@ -1,0 +1,8 @@
+/** The metrics of a replica, for any registry of Micrometer. */
+module io.quorate.micrometer {
+    requires transitive io.quorate.api;
+    requires transitive micrometer.core;
+    requires static transitive org.jspecify;
+
+    exports io.quorate.micrometer;
+}

@@ -1,0 +1,58 @@
+package io.quorate.server.observe;
+
+import io.quorate.api.ConsensusEngine;
+import io.quorate.api.EngineStatus;
+import io.quorate.api.PeerLink;
+import io.quorate.api.Transport;
+import io.quorate.kv.health.NodeHealth;
+import io.quorate.kv.v1.StatusReply;
+import io.quorate.micrometer.MeterSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The values of the engine's meters, read once for each scrape. Guarded by {@link Metrics}. */
+final class EngineValues implements MeterSource {
+
+    private final ConsensusEngine engine;
+    private final Optional<Transport> transport;
+    private StatusReply node = StatusReply.getDefaultInstance();
+    private EngineStatus status;
+    private List<PeerLink> links = List.of();
+
+    /**
+     * @param transport empty on a standalone node
+     */
+    EngineValues(ConsensusEngine engine, Optional<Transport> transport) {
+        this.engine = engine;
+        this.transport = transport;
+        this.status = engine.status();
+    }
+
+    /** Reads the engine again. The node's status adds its own counters and its health. */
+    void refresh(StatusReply ofNode) {
+        node = ofNode;
+        status = engine.status();
+        links = transport.map(Transport::links).orElse(List.of());
+    }
+
+    @Override
+    public EngineStatus status() {
+        return status;
+    }
+
+    @Override
+    public Map<String, Long> counters() {
+        return node.getCountersMap();
+    }
+
+    @Override
+    public List<PeerLink> links() {
+        return links;
+    }
+
+    @Override
+    public boolean isRunning() {
+        return NodeHealth.of(node) == NodeHealth.RUNNING;
+    }
+}

@@ -1,0 +1,34 @@
+package io.quorate.spring;
+
+import io.quorate.api.ConsensusError;
+import io.quorate.api.Replica;
+import java.util.concurrent.CompletableFuture;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.LivenessState;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.context.ApplicationListener;
+
+/**
+ * Marks the application as broken when its replica fails, since only a restart helps then. It
+ * begins when the application is ready, because Spring marks it as correct just before.
+ */
+final class LivenessReporter implements ApplicationListener<ApplicationReadyEvent> {
+
+    private final Replica replica;
+
+    LivenessReporter(Replica replica) {
+        this.replica = replica;
+    }
+
+    @Override
+    public void onApplicationEvent(ApplicationReadyEvent ready) {
+        CompletableFuture<ConsensusError> failure = new CompletableFuture<>();
+        replica.engine().addListener(event -> replica.failure().ifPresent(failure::complete));
+        replica.failure().ifPresent(failure::complete);
+        // The application's listeners may block, and the engine's thread must not.
+        failure.thenAcceptAsync(
+                why ->
+                        AvailabilityChangeEvent.publish(
+                                ready.getApplicationContext(), why, LivenessState.BROKEN));
+    }
+}

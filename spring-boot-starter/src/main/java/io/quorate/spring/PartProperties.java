@@ -1,0 +1,79 @@
+package io.quorate.spring;
+
+import io.quorate.api.Provider;
+import io.quorate.api.Providers;
+import io.quorate.api.Setting;
+import io.quorate.api.SettingProblem;
+import io.quorate.api.Settings;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The properties of one kind of part: engines, transports or storages.
+ *
+ * @param kind the property that selects the part; its plural holds the settings
+ * @param written the settings by provider, with keys in any of Spring's notations
+ */
+record PartProperties<P extends Provider>(
+        String kind, Providers<P> providers, Map<String, Map<String, String>> written) {
+
+    /** The named provider, else the usual one, else the only one on the class path. */
+    P select(@Nullable String name, String usual) {
+        if (name == null && providers.all().size() == 1) {
+            return providers.all().get(0);
+        }
+        return PropertyChecks.parsed(kind, () -> providers.named(name == null ? usual : name));
+    }
+
+    /** Checks the settings of all providers, which must be on the class path. */
+    void checkAll() {
+        written.keySet().forEach(this::settings);
+    }
+
+    /**
+     * Refuses settings of other providers than the selected one, since they would have no effect.
+     */
+    void checkOnly(P selected) {
+        for (String name : written.keySet()) {
+            if (!name.equals(selected.name())) {
+                throw PropertyChecks.invalid(
+                        kind + "s." + name,
+                        "the "
+                                + kind
+                                + " is '"
+                                + selected.name()
+                                + "'; set quorate."
+                                + kind
+                                + ", or remove these settings");
+            }
+        }
+    }
+
+    /** The checked settings of a provider, under the provider's own keys. */
+    Map<String, String> settings(String name) {
+        return PropertyChecks.parsed(kind + "s." + name, () -> settings(providers.named(name)));
+    }
+
+    private Map<String, String> settings(P provider) {
+        Map<String, String> settings = new LinkedHashMap<>();
+        // Spring lists the source with the highest precedence first.
+        written.getOrDefault(provider.name(), Map.of())
+                .forEach((key, value) -> settings.putIfAbsent(ownKey(provider, key), value));
+        SettingProblem.refuse(provider.problems(Settings.of(provider, settings)));
+        return settings;
+    }
+
+    private static String ownKey(Provider provider, String key) {
+        return provider.settings().stream()
+                .map(Setting::key)
+                .filter(own -> letters(own).equals(letters(key)))
+                .findFirst()
+                .orElse(key);
+    }
+
+    private static String letters(String key) {
+        return key.replaceAll("[-_.]", "").toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,89 @@
+package io.quorate.spring;
+
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
+import io.quorate.api.Replica;
+import io.quorate.api.ReplicaBuilder;
+import io.quorate.api.StateMachine;
+import io.quorate.api.TypedReplica;
+import io.quorate.api.TypedStateMachine;
+import java.util.Optional;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+
+/**
+ * Starts a {@link Replica} of the application's {@link StateMachine} bean.
+ *
+ * <p>The order of the shutdown follows from the beans' dependencies. Spring first stops the web
+ * server, which finishes its requests. It then closes the beans that use the replica, the replica,
+ * and last the state machine.
+ */
+@AutoConfiguration
+@Conditional(QuorateAutoConfiguration.Enabled.class)
+@EnableConfigurationProperties(QuorateProperties.class)
+@Import({
+    Observation.Metrics.class,
+    Observation.Endpoint.class,
+    Observation.HealthOfBoot3.class,
+    Observation.HealthOfBoot4.class
+})
+public class QuorateAutoConfiguration {
+
+    // The peers need this replica, even if no request has asked for it.
+    @Lazy(false)
+    @Bean(destroyMethod = "close")
+    @ConditionalOnMissingBean
+    Replica quorateReplica(
+            QuorateProperties properties,
+            Optional<StateMachine> stateMachine,
+            ObjectProvider<ReplicaCustomizer> customizers) {
+        ReplicaBuilder builder =
+                new ReplicaSetup(properties)
+                        .builder(
+                                stateMachine.orElseThrow(QuorateAutoConfiguration::noStateMachine));
+        customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
+        return builder.start();
+    }
+
+    private static ConsensusException noStateMachine() {
+        return new ConsensusError.Invalid(
+                        "no bean is a StateMachine; declare the state to replicate as a bean, or set quorate.enabled to false")
+                .asException();
+    }
+
+    // It is a view: closing it would close the replica before that one's other users.
+    @Bean(destroyMethod = "")
+    @ConditionalOnBean(TypedStateMachine.class)
+    @ConditionalOnMissingBean(TypedReplica.class)
+    <C, R> TypedReplica<C, R> quorateTypedReplica(Replica replica, TypedStateMachine<C, R> state) {
+        return replica.typed(state);
+    }
+
+    @Bean
+    LivenessReporter quorateLivenessReporter(Replica replica) {
+        return new LivenessReporter(replica);
+    }
+
+    /**
+     * Reads {@code quorate.enabled} as the properties do, so that a misspelled value is an error.
+     */
+    static final class Enabled implements Condition {
+        @Override
+        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+            return Binder.get(context.getEnvironment())
+                    .bind("quorate.enabled", Boolean.class)
+                    .orElse(true);
+        }
+    }
+}

@@ -1,0 +1,34 @@
+package io.quorate.spring;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/**
+ * The properties below {@code quorate}, as they were written. {@code
+ * META-INF/spring-configuration-metadata.json} describes each one.
+ */
+@ConfigurationProperties(prefix = "quorate", ignoreUnknownFields = false)
+record QuorateProperties(
+        @DefaultValue("true") boolean enabled,
+        @Nullable Integer node,
+        @Nullable String directory,
+        @DefaultValue List<String> members,
+        @DefaultValue List<String> learners,
+        @Nullable String cluster,
+        @Nullable String engine,
+        @Nullable String transport,
+        @Nullable String storage,
+        @DefaultValue Map<String, Map<String, String>> engines,
+        @DefaultValue Map<String, Map<String, String>> transports,
+        @DefaultValue Map<String, Map<String, String>> storages,
+        @DefaultValue Submit submit) {
+
+    record Submit(
+            @Nullable Duration timeout,
+            @Nullable Duration keyLifetime,
+            @Nullable Integer keysMax) {}
+}

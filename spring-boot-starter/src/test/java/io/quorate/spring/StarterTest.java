@@ -1,0 +1,388 @@
+package io.quorate.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonParser;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.quorate.api.Codec;
+import io.quorate.api.Election;
+import io.quorate.api.EngineEvent;
+import io.quorate.api.Member;
+import io.quorate.api.Replica;
+import io.quorate.api.StateMachine;
+import io.quorate.api.TypedReplica;
+import io.quorate.api.TypedStateMachine;
+import io.quorate.process.UnusedPorts;
+import io.quorate.runtime.generation.SwitchableEngine;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.reflect.RecordComponent;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.actuate.health.Health;
+import org.springframework.boot.actuate.health.HealthIndicator;
+import org.springframework.boot.actuate.health.Status;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.LivenessState;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.boot.test.context.FilteredClassLoader;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+
+/** The starter on Spring Boot 3.5; {@code SpringIT} runs it on both versions. */
+@Timeout(120)
+class StarterTest {
+
+    @TempDir Path folder;
+
+    private ApplicationContextRunner withoutState;
+    private ApplicationContextRunner application;
+    private String address;
+
+    @BeforeEach
+    void configure() throws IOException {
+        address = "127.0.0.1:" + UnusedPorts.find(1).get(0);
+        withoutState =
+                new ApplicationContextRunner()
+                        .withClassLoader(new FilteredClassLoader("org.springframework.boot.health"))
+                        .withConfiguration(AutoConfigurations.of(QuorateAutoConfiguration.class))
+                        .withPropertyValues(
+                                "quorate.node=1",
+                                "quorate.members=" + address,
+                                "quorate.directory=" + folder);
+        application = withoutState.withBean(Sum.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"raft,grpc", "paxos,thrift"})
+    void aBeanAndPropertiesMakeAReplicaWithHealthAndMetrics(String engine, String transport) {
+        application
+                .withPropertyValues("quorate.engine=" + engine, "quorate.transport=" + transport)
+                .run(
+                        context -> {
+                            assertThat(add(context, 5)).isEqualTo(5);
+                            assertThat(health(context).getStatus()).isEqualTo(Status.UP);
+                            assertThat(health(context).getDetails())
+                                    .containsEntry("engine", engine)
+                                    .containsEntry("leader", 1);
+                            MeterRegistry registry = new SimpleMeterRegistry();
+                            context.getBean(MeterBinder.class).bindTo(registry);
+                            assertThat(registry.get("quorate.leading").gauge().value())
+                                    .isEqualTo(1);
+                        });
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            textBlock =
+                    """
+                    nodes=1 | quorate.nodes
+                    submit.timout=1s | quorate.submit.timout
+                    enabled=flase | quorate.enabled
+                    node= | quorate.node
+                    node=2 | quorate.node: 2 is not a member
+                    node=first | quorate.node
+                    directory= | quorate.directory: it is missing
+                    directory=data/${pod} | quorate.directory: a placeholder
+                    members= | quorate.members: it is missing
+                    members=localhost | quorate.members: the address of node 1
+                    members=1=a:1,b:2 | quorate.members: 'b:2' needs its ID
+                    members=1=a:1,1=b:2 | quorate.members:
+                    members=0=a:1 | quorate.members: node id 0
+                    learners=b:2 | quorate.learners: 'b:2' needs its ID
+                    cluster= | quorate.cluster:
+                    engine=zab | quorate.engine: unknown engine 'zab'
+                    transport=udp | quorate.transport: unknown transport 'udp'
+                    storage=tape | quorate.storage: unknown storage 'tape'
+                    engines.zab.priority=1 | quorate.engines.zab: unknown engine
+                    engines.raft.prio=1 | quorate.engines.raft: 'raft' has no setting 'prio'
+                    engines.raft=fast | quorate.engines.raft
+                    engines.paxos.priority=high | quorate.engines.paxos: setting 'priority'
+                    transports.thrift.compression=zstd | quorate.transports.thrift: the transport is 'grpc'
+                    storages.wal.size=1 | quorate.storages.wal: 'wal' has no setting 'size'
+                    submit.timeout=0s | quorate.submit: timeout must be
+                    """)
+    void aWrongPropertyIsNamedAndNothingIsWritten(String property, String message) {
+        application
+                .withPropertyValues("quorate." + property)
+                .run(context -> assertThat(context).getFailure().hasStackTraceContaining(message));
+        assertThat(folder).isEmptyDirectory();
+    }
+
+    @Test
+    void aStateMachineIsNeededUnlessTheStarterIsDisabled() {
+        withoutState.run(
+                context ->
+                        assertThat(
+                                        new StartFailureAnalyzer()
+                                                .analyze(context.getStartupFailure())
+                                                .getDescription())
+                                .contains("no bean is a StateMachine"));
+        withoutState
+                .withPropertyValues("quorate.enabled=false")
+                .run(context -> assertThat(context).hasNotFailed().doesNotHaveBean(Replica.class));
+    }
+
+    @Test
+    void settingsHaveAnyOfSpringsNotationsAndItsPrecedence() {
+        Map<String, Object> variables =
+                Map.of("QUORATE_ENGINES_RAFT_KEPT_ENTRIES", "7", "QUORATE_JAVA_OPTS", "-Xmx1g");
+        application
+                .withPropertyValues(
+                        "quorate.engines.raft.kept-entries=3",
+                        "quorate.engines.raft.snapshot_entries=30",
+                        "quorate.engines.raft.preVote=false")
+                .withInitializer(
+                        context -> {
+                            context.getEnvironment()
+                                    .getPropertySources()
+                                    .addFirst(
+                                            new SystemEnvironmentPropertySource(
+                                                    "systemEnvironment", variables));
+                        })
+                .run(
+                        context ->
+                                assertThat(
+                                                ((SwitchableEngine)
+                                                                context.getBean(Replica.class)
+                                                                        .engine())
+                                                        .settings()
+                                                        .toString())
+                                        .contains(
+                                                "kept_entries=7",
+                                                "snapshot_entries=30,",
+                                                "pre_vote=false"));
+    }
+
+    @Test
+    void membersMayHaveIdsAndAReplicaWithoutLeaderIsOutOfService() throws IOException {
+        List<Integer> ports = UnusedPorts.find(2);
+        application
+                .withPropertyValues(
+                        "quorate.node=4",
+                        "quorate.members=4=" + address + ",2=127.0.0.1:" + ports.get(0),
+                        "quorate.learners=9=127.0.0.1:" + ports.get(1),
+                        "quorate.submit.timeout=50ms")
+                .run(
+                        context -> {
+                            assertThat(
+                                            context.getBean(Replica.class)
+                                                    .engine()
+                                                    .status()
+                                                    .membership()
+                                                    .members())
+                                    .extracting(member -> member.id() + " " + member.role())
+                                    .containsExactlyInAnyOrder(
+                                            "2 VOTER", "4 VOTER", "9 " + Member.Role.LEARNER);
+                            assertThat(health(context).getStatus())
+                                    .isEqualTo(Status.OUT_OF_SERVICE);
+                            assertThat(health(context).getDetails())
+                                    .containsEntry("problem", "the replica knows no leader");
+                            assertThat(
+                                            context.getBean(ReplicaEndpoint.class)
+                                                    .changeEngine("paxos")
+                                                    .getStatus())
+                                    .isEqualTo(409);
+                            assertThatThrownBy(() -> add(context, 1)).hasMessageContaining("50 ms");
+                        });
+    }
+
+    @Test
+    void theEndpointChangesTheEngineAndARestartNeedsNoOtherProperty() {
+        application
+                .withPropertyValues("quorate.engines.paxos.priority=42")
+                .run(
+                        context -> {
+                            add(context, 5);
+                            ReplicaEndpoint endpoint = context.getBean(ReplicaEndpoint.class);
+                            assertThat(endpoint.changeEngine("zab").getStatus()).isEqualTo(400);
+                            assertThat(endpoint.changeEngine("paxos").getBody())
+                                    .containsEntry("engine", "paxos");
+                            assertThat(
+                                            ((SwitchableEngine)
+                                                            context.getBean(Replica.class).engine())
+                                                    .settings()
+                                                    .number("priority"))
+                                    .isEqualTo(42);
+                        });
+        application.run(
+                context -> {
+                    assertThat(add(context, 2)).isEqualTo(7);
+                    assertThat(context.getBean(ReplicaEndpoint.class).status())
+                            .containsEntry("engine", "paxos");
+                });
+    }
+
+    @Test
+    void aFailedReplicaIsDownAndTheApplicationBroken() {
+        application.run(
+                context -> {
+                    ConfigurableApplicationContext source = context.getSourceApplicationContext();
+                    CompletableFuture<Object> state = new CompletableFuture<>();
+                    source.addApplicationListener(
+                            event -> {
+                                if (event instanceof AvailabilityChangeEvent<?> change) {
+                                    state.complete(change.getState());
+                                }
+                            });
+                    source.publishEvent(
+                            new ApplicationReadyEvent(
+                                    new SpringApplication(), new String[0], source, Duration.ZERO));
+                    assertThatThrownBy(() -> add(context, Sum.FATAL));
+                    assertThat(state.get()).isEqualTo(LivenessState.BROKEN);
+                    assertThat(health(context).getStatus()).isEqualTo(Status.DOWN);
+                });
+    }
+
+    @Test
+    void usersCloseBeforeTheReplicaAndTheStateMachineAfterIt() {
+        List<String> closed = new CopyOnWriteArrayList<>();
+        application
+                .withUserConfiguration(LastWrite.class)
+                .withBean(
+                        ReplicaCustomizer.class,
+                        () ->
+                                builder ->
+                                        builder.listener(
+                                                event -> {
+                                                    if (event.kind() == EngineEvent.Kind.CLOSED) {
+                                                        closed.add("replica");
+                                                    }
+                                                }))
+                .run(context -> context.getBean(Sum.class).log = closed);
+        assertThat(closed).containsExactly("added 3", "replica", "state machine");
+    }
+
+    @Test
+    void theReplicaStartsWithoutActuatorAndMicrometerAndIsNeverLazy() {
+        withoutState
+                .withBean(StateMachine.class, Election::emptyStateMachine)
+                .withClassLoader(
+                        new FilteredClassLoader(
+                                "org.springframework.boot.health",
+                                "org.springframework.boot.actuate",
+                                "io.micrometer"))
+                .withInitializer(
+                        context ->
+                                context.addBeanFactoryPostProcessor(
+                                        new LazyInitializationBeanFactoryPostProcessor()))
+                .run(
+                        context -> {
+                            assertThat(folder).isNotEmptyDirectory();
+                            assertThat(context)
+                                    .doesNotHaveBean("quorateMetrics")
+                                    .doesNotHaveBean("quorateHealthIndicator")
+                                    .doesNotHaveBean(TypedReplica.class);
+                        });
+    }
+
+    @Test
+    void theMetadataDescribesEveryProperty() throws IOException {
+        List<String> described = new ArrayList<>();
+        Path file = Path.of("src/main/resources/META-INF/spring-configuration-metadata.json");
+        for (JsonElement property :
+                JsonParser.parseString(Files.readString(file))
+                        .getAsJsonObject()
+                        .getAsJsonArray("properties")) {
+            described.add(property.getAsJsonObject().get("name").getAsString());
+        }
+        assertThat(described).containsExactlyElementsOf(names("quorate.", QuorateProperties.class));
+    }
+
+    private static List<String> names(String prefix, Class<?> type) {
+        List<String> names = new ArrayList<>();
+        for (RecordComponent field : type.getRecordComponents()) {
+            String name =
+                    prefix + field.getName().replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT);
+            names.addAll(
+                    field.getType().isRecord()
+                            ? names(name + ".", field.getType())
+                            : List.of(name));
+        }
+        return names;
+    }
+
+    private static long add(ApplicationContext context, long number) {
+        return context.getBean(Replica.class)
+                .typed(context.getBean(Sum.class))
+                .submit(number)
+                .toCompletableFuture()
+                .join();
+    }
+
+    private static Health health(ApplicationContext context) {
+        return context.getBean("quorateHealthIndicator", HealthIndicator.class).health();
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    static class LastWrite {
+        @Bean
+        AutoCloseable user(TypedReplica<Long, Long> replica) {
+            return () -> replica.submit(3L).toCompletableFuture().join();
+        }
+    }
+
+    static final class Sum extends TypedStateMachine<Long, Long> {
+        static final long FATAL = -1;
+
+        volatile List<String> log = new CopyOnWriteArrayList<>();
+        private long sum;
+
+        Sum() {
+            super(Codec.LONG, Codec.LONG);
+        }
+
+        @Override
+        protected Long execute(Long number) {
+            if (number == FATAL) {
+                throw new UncheckedIOException(new IOException("planned by the test"));
+            }
+            log.add("added " + number);
+            sum += number;
+            return sum;
+        }
+
+        @Override
+        protected void save(DataOutputStream out) throws IOException {
+            out.writeLong(sum);
+        }
+
+        @Override
+        protected void load(DataInputStream in) throws IOException {
+            sum = in.readLong();
+        }
+
+        @Override
+        public void close() {
+            log.add("state machine");
+        }
+    }
+}
