@@ -17,6 +17,7 @@
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
     <it.excluded>**/*SoakIT.java</it.excluded>
+    <quorate.bank.kills>1</quorate.bank.kills>
   </properties>
 
   <dependencies>
@@ -63,6 +64,12 @@
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>kv-client</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- It must be built before SpringIT builds the bank on it. -->
+      <groupId>io.quorate</groupId>
+      <artifactId>quorate-spring-boot-starter</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -132,6 +139,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>com.google.code.gson</groupId>
+      <artifactId>gson</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
       <scope>test</scope>
@@ -168,6 +180,9 @@
           <excludes>
             <exclude>${it.excluded}</exclude>
           </excludes>
+          <systemPropertyVariables>
+            <quorate.bank.kills>${quorate.bank.kills}</quorate.bank.kills>
+          </systemPropertyVariables>
         </configuration>
         <executions>
           <execution>
@@ -186,6 +201,7 @@
       <id>soak</id>
       <properties>
         <it.excluded>none</it.excluded>
+        <quorate.bank.kills>10</quorate.bank.kills>
       </properties>
     </profile>
   </profiles>

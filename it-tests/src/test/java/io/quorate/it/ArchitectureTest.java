@@ -260,6 +260,7 @@ class ArchitectureTest {
     void librariesStayWhereTheyBelong() {
         onlyIn("io.micronaut..", "io.quorate.server..");
         onlyIn("jakarta.inject..", "io.quorate.server..");
+        onlyIn("org.springframework..", "io.quorate.spring..");
         onlyIn("org.rocksdb..", "io.quorate.kv.rocksdb..");
         onlyIn("org.apache.thrift..", "io.quorate.transport.thrift..", "io.quorate.kv.thrift..");
         onlyIn(
@@ -270,6 +271,21 @@ class ArchitectureTest {
                 "io.quorate.kv.thrift..",
                 "io.quorate.bench.transport..");
         onlyIn("io.grpc..", "io.quorate.transport.grpc..", "io.quorate.kv.grpc..");
+    }
+
+    /** Spring Boot 3.5 brings Netty 4.1; {@link SpringIT} runs the transport on it. */
+    @Test
+    void transportsAndClientsUseNothingThatIsNewInNetty42() {
+        noClasses()
+                .that()
+                .resideInAnyPackage(
+                        "io.quorate.transport..", "io.quorate.kv.grpc..", "io.quorate.kv.thrift..")
+                .should()
+                .dependOnClassesThat()
+                .haveNameMatching("io\\.netty\\..*(IoHandler|IoEventLoop|Ticker).*")
+                .orShould()
+                .accessField("io.netty.channel.ChannelOption", "RECVBUF_ALLOCATOR")
+                .check(quorate);
     }
 
     @Test

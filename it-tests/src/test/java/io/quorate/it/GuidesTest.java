@@ -17,9 +17,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 class GuidesTest {
 
     private static final Pattern CODE =
-            Pattern.compile("(?ms)^(?:<!-- (\\S+) -->\\n)?```(?:java|xml)\\n(.*?)^```\\n");
+            Pattern.compile("(?ms)^(?:<!-- (\\S+) -->\\n)?```(?:java|xml|yaml)\\n(.*?)^```\\n");
     private static final Pattern COMPILED =
-            Pattern.compile("examples/\\w+/(pom\\.xml|src/(main|test)/java/.+\\.java)");
+            Pattern.compile(
+                    "examples/\\w+/(pom\\.xml|src/(main|test)/java/.+\\.java|src/main/resources/.+\\.yaml)");
 
     private static List<Path> guides() throws IOException {
         try (Stream<Path> files = Files.list(Quorate.root().resolve("docs/guides"))) {

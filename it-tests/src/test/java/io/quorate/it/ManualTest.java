@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ManualTest {
 
     private static final Set<String> KINDS =
-            Set.of(ManualPage.COMMANDS, ManualPage.SLOW, "java", "xml", "toml", "");
+            Set.of(ManualPage.COMMANDS, ManualPage.SLOW, "java", "xml", "yaml", "toml", "");
 
     private static final Pattern SPAN = Pattern.compile("`([^`\\n]+)`");
     private static final Pattern OPTION = Pattern.compile("(?<![\\w-])--[a-z][a-z_-]+");

@@ -1,19 +1,15 @@
 package io.quorate.it;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.process.UnusedPorts;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,27 +22,19 @@ import org.junit.jupiter.api.io.TempDir;
 class OutsideIT {
 
     private static final List<String> PROJECTS =
-            List.of("client", "counter", "engine", "program", "store", "transport");
+            List.of("client", "counter", "election", "engine", "program", "store", "transport");
 
     @TempDir Path directory;
 
     @Test
     void everyBuildFileBuildsAndTestsItsProject() throws IOException, InterruptedException {
         Path repository = LinkedRepository.in(directory);
-        StringBuilder modules = new StringBuilder();
         for (String project : PROJECTS) {
-            copy(Quorate.root().resolve("examples").resolve(project), directory.resolve(project));
-            modules.append("<module>").append(project).append("</module>");
+            OutsideProjects.copy(project, directory.resolve(project));
         }
-        Files.writeString(
-                directory.resolve("pom.xml"),
-                "<project><modelVersion>4.0.0</modelVersion><groupId>all</groupId>"
-                        + "<artifactId>all</artifactId><version>1</version>"
-                        + "<packaging>pom</packaging><modules>"
-                        + modules
-                        + "</modules></project>");
+        OutsideProjects.aggregate(directory, PROJECTS);
 
-        String built = run(directory, "", maven(repository));
+        String built = OutsideProjects.run(directory, "", maven(repository));
 
         assertThat(built).contains("BUILD SUCCESS");
         assertThat(testsRun(built)).as(built).hasSizeGreaterThan(3).doesNotContain(0);
@@ -107,7 +95,7 @@ class OutsideIT {
     /** What one replica of the counter prints when it is given these lines. */
     private String counted(String lines) throws IOException, InterruptedException {
         Path counter = directory.resolve("counter");
-        return run(
+        return OutsideProjects.run(
                 counter,
                 lines,
                 List.of(
@@ -118,46 +106,5 @@ class OutsideIT {
                         "1",
                         "data",
                         "localhost:" + UnusedPorts.find(1).get(0)));
-    }
-
-    private static String run(Path where, String input, List<String> command)
-            throws IOException, InterruptedException {
-        Path output = Files.createTempFile(where, "out", ".txt");
-        ProcessBuilder builder =
-                new ProcessBuilder(command)
-                        .directory(where.toFile())
-                        .redirectErrorStream(true)
-                        .redirectOutput(output.toFile());
-        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        // For Maven and its forks, which end before the optimizing compiler pays off.
-        builder.environment()
-                .merge(
-                        "JAVA_TOOL_OPTIONS",
-                        "-XX:TieredStopAtLevel=1",
-                        (set, own) -> set + " " + own);
-        Process process = builder.start();
-        try (OutputStream in = process.getOutputStream()) {
-            in.write(input.getBytes(UTF_8));
-        }
-        if (!process.waitFor(800, TimeUnit.SECONDS)) {
-            process.destroyForcibly();
-            throw new AssertionError("it did not end: " + Files.readString(output));
-        }
-        String said = Files.readString(output);
-        assertThat(process.exitValue()).as(said).isZero();
-        return said;
-    }
-
-    private static void copy(Path from, Path to) throws IOException {
-        try (Stream<Path> files = Files.walk(from)) {
-            for (Path file : files.toList()) {
-                Path copy = to.resolve(from.relativize(file).toString());
-                if (Files.isDirectory(file)) {
-                    Files.createDirectories(copy);
-                } else {
-                    Files.copy(file, copy);
-                }
-            }
-        }
     }
 }

@@ -1,0 +1,132 @@
+package io.quorate.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** One process of the example bank, which a test kills and starts again. */
+final class BankInstance {
+
+    private static final HttpClient HTTP =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+    private final ProcessBuilder command;
+    private final Path log;
+    private final int port;
+
+    /** Counts the starts and the ends; it is odd while the instance serves. */
+    private final AtomicInteger life = new AtomicInteger();
+
+    private Process process;
+
+    BankInstance(Path project, int node, int port, String members) {
+        this.port = port;
+        this.log = project.resolve("bank.log");
+        this.command =
+                new ProcessBuilder(
+                                List.of(
+                                        Path.of(System.getProperty("java.home"), "bin", "java")
+                                                .toString(),
+                                        "-XX:TieredStopAtLevel=1",
+                                        "-XX:+UseSerialGC",
+                                        "-Xmx200m",
+                                        "-jar",
+                                        "target/bank-1.jar",
+                                        "--server.port=" + port,
+                                        "--quorate.node=" + node,
+                                        "--quorate.members=" + members,
+                                        // A loaded machine must not turn into an error.
+                                        "--quorate.submit.timeout=100s",
+                                        "--spring.mvc.async.request-timeout=110s",
+                                        // A restarted instance then needs a snapshot.
+                                        "--quorate.engines.raft.snapshot-entries=100",
+                                        "--quorate.engines.raft.kept-entries=10",
+                                        "--management.endpoint.quorate.access=unrestricted"))
+                        .directory(project.toFile())
+                        .redirectErrorStream(true)
+                        .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+    }
+
+    void start() throws IOException {
+        process = command.start();
+    }
+
+    void awaitReady() throws IOException, InterruptedException {
+        while (!isReady()) {
+            assertThat(process.isAlive()).as(Files.readString(log)).isTrue();
+            Thread.sleep(100);
+        }
+        life.incrementAndGet();
+    }
+
+    private boolean isReady() throws InterruptedException {
+        try {
+            return get("/actuator/health/readiness").statusCode() == 200;
+        } catch (IOException notYet) {
+            return false;
+        }
+    }
+
+    /** A number that is odd while the instance serves, and changes before it is ended. */
+    int life() {
+        return life.get();
+    }
+
+    void kill() throws InterruptedException {
+        life.incrementAndGet();
+        if (process != null) {
+            process.destroyForcibly().waitFor();
+        }
+    }
+
+    /** Sends SIGTERM, and returns everything that the instance has logged. */
+    String terminate() throws IOException, InterruptedException {
+        life.incrementAndGet();
+        process.destroy();
+        process.waitFor();
+        return Files.readString(log);
+    }
+
+    JsonObject json(String path) throws IOException, InterruptedException {
+        HttpResponse<String> response = get(path);
+        assertThat(response.statusCode()).as("%s: %s", path, response.body()).isEqualTo(200);
+        return JsonParser.parseString(response.body()).getAsJsonObject();
+    }
+
+    HttpResponse<String> get(String path) throws IOException, InterruptedException {
+        return HTTP.send(request(path).build(), HttpResponse.BodyHandlers.ofString());
+    }
+
+    HttpResponse<String> transfer(String key, String from, String to, int cents)
+            throws IOException, InterruptedException {
+        String body = "{\"from\":\"" + from + "\",\"to\":\"" + to + "\",\"cents\":" + cents + "}";
+        return post(request("/transfers").header("Idempotency-Key", key), body);
+    }
+
+    HttpResponse<String> changeEngine(String engine) throws IOException, InterruptedException {
+        return post(request("/actuator/quorate"), "{\"engine\":\"" + engine + "\"}");
+    }
+
+    private static HttpResponse<String> post(HttpRequest.Builder request, String json)
+            throws IOException, InterruptedException {
+        request.header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString(json));
+        return HTTP.send(request.build(), HttpResponse.BodyHandlers.ofString());
+    }
+
+    private HttpRequest.Builder request(String path) {
+        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+                .timeout(Duration.ofMinutes(2));
+    }
+}

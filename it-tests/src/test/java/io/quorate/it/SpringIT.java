@@ -1,0 +1,187 @@
+package io.quorate.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.it.BankClients.Answered;
+import io.quorate.process.UnusedPorts;
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The example bank, built outside the tree and run as three processes. Each has another build: on
+ * Spring Boot 4, and on 3.5 with and without {@code quorate-bom}.
+ */
+@Timeout(1_800)
+class SpringIT {
+
+    /** How often the leader is killed; {@code -Psoak} sets 10. */
+    private static final int KILLS = Integer.getInteger("quorate.bank.kills", 1);
+
+    private static final String BOOT_3 = "3.5.16";
+    private static final List<String> BUILDS = List.of("boot4", "boot3", "boot3-without-bom");
+
+    @TempDir Path directory;
+
+    private final List<BankInstance> instances = new ArrayList<>();
+
+    @AfterEach
+    void killAll() throws InterruptedException {
+        for (BankInstance instance : instances) {
+            instance.kill();
+        }
+    }
+
+    @Test
+    void everyTransferHappensOnceWhileLeadersDieAndEnginesChange() throws Exception {
+        build();
+        start();
+        List<Answered> answers;
+        try (BankClients clients = new BankClients(instances)) {
+            killLeaders(clients, KILLS / 3);
+            changeEngine(clients, "paxos");
+            killLeaders(clients, KILLS / 3);
+            changeEngine(clients, "raft");
+            killLeaders(clients, KILLS - KILLS / 3 * 2);
+            answers = clients.stop();
+        }
+        for (BankInstance instance : instances) {
+            assertRepeatsGetTheFirstAnswer(instance, answers);
+            assertBadRequestsAreRefused(instance, answers.get(0));
+            assertThat(balances(instance)).isEqualTo(BankClients.books(answers));
+            assertThat(instance.json("/actuator/health").getAsJsonObject("components").keySet())
+                    .contains("quorate");
+            assertThat(instance.json("/actuator/metrics/quorate.voters").toString())
+                    .contains("\"value\":3.0");
+        }
+        for (BankInstance instance : instances) {
+            assertThat(instance.terminate())
+                    .doesNotContain("NoSuchMethodError", "NoClassDefFoundError", " ERROR ");
+        }
+    }
+
+    /** Builds the three projects. The one that is unchanged runs its test too. */
+    private void build() throws IOException, InterruptedException {
+        for (String build : BUILDS) {
+            Path project = directory.resolve(build);
+            OutsideProjects.copy("bank", project);
+            String pom =
+                    Files.readString(project.resolve("pom.xml"))
+                            .replace("com.example<", "com.example." + build + "<");
+            if (!build.equals("boot4")) {
+                pom =
+                        pom.replaceFirst("<version>4[^<]*", "<version>" + BOOT_3)
+                                .replace(
+                                        "<properties>",
+                                        "<properties><maven.test.skip>true</maven.test.skip>");
+            }
+            if (build.endsWith("without-bom")) {
+                pom =
+                        pom.replaceFirst("(?s)<dependencyManagement>.*</dependencyManagement>", "")
+                                .replace(
+                                        "io.quorate</groupId>",
+                                        "io.quorate</groupId><version>${quorate.version}</version>");
+            }
+            Files.writeString(project.resolve("pom.xml"), pom);
+        }
+        OutsideProjects.aggregate(directory, BUILDS);
+        String repository = "-Dmaven.repo.local=" + LinkedRepository.in(directory);
+        assertThat(
+                        OutsideProjects.run(
+                                directory, "", List.of("mvn", "-B", "-ntp", repository, "package")))
+                .contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
+    }
+
+    private void start() throws IOException, InterruptedException {
+        String members =
+                UnusedPorts.find(BUILDS.size()).stream()
+                        .map(port -> "127.0.0.1:" + port)
+                        .collect(Collectors.joining(","));
+        for (String build : BUILDS) {
+            BankInstance instance =
+                    new BankInstance(
+                            directory.resolve(build),
+                            instances.size() + 1,
+                            UnusedPorts.find(1).get(0),
+                            members);
+            instances.add(instance);
+            instance.start();
+        }
+        for (BankInstance instance : instances) {
+            instance.awaitReady();
+        }
+    }
+
+    private void killLeaders(BankClients clients, int count) throws Exception {
+        for (int kill = 0; kill < count; kill++) {
+            clients.awaitMore(50);
+            BankInstance leader = leader();
+            leader.kill();
+            leader.start();
+            clients.awaitMore(50);
+            leader.awaitReady();
+        }
+    }
+
+    /**
+     * The group refuses a change while its leader changes or a member lags, so this asks until it
+     * has happened.
+     */
+    private void changeEngine(BankClients clients, String engine) throws Exception {
+        clients.awaitMore(50);
+        while (!leader().json("/actuator/quorate").get("engine").getAsString().equals(engine)) {
+            assertThat(leader().changeEngine(engine).statusCode()).isIn(200, 400, 409, 503);
+            clients.awaitMore(10);
+        }
+    }
+
+    private BankInstance leader() throws IOException, InterruptedException {
+        while (true) {
+            for (BankInstance instance : instances) {
+                if (instance.json("/actuator/quorate").get("leading").getAsBoolean()) {
+                    return instance;
+                }
+            }
+            Thread.sleep(20);
+        }
+    }
+
+    private static void assertRepeatsGetTheFirstAnswer(
+            BankInstance instance, List<Answered> answers)
+            throws IOException, InterruptedException {
+        for (int i = 0; i < answers.size(); i += answers.size() / 20) {
+            Answered first = answers.get(i);
+            HttpResponse<String> again =
+                    instance.transfer(first.key(), first.from(), first.to(), first.cents());
+            assertThat(again.statusCode()).isEqualTo(first.status());
+            assertThat(again.body()).isEqualTo(first.body());
+        }
+    }
+
+    private static void assertBadRequestsAreRefused(BankInstance instance, Answered earlier)
+            throws IOException, InterruptedException {
+        assertThat(instance.transfer(earlier.key(), "bank", "mallory", 1).statusCode())
+                .isEqualTo(422);
+        assertThat(instance.transfer("negative", "ann", "bob", -1).statusCode()).isEqualTo(400);
+        assertThat(instance.transfer("uncovered", "nobody", "bob", 1).statusCode()).isEqualTo(409);
+    }
+
+    private static Map<String, Long> balances(BankInstance instance)
+            throws IOException, InterruptedException {
+        Map<String, Long> balances = new TreeMap<>();
+        instance.json("/balances")
+                .asMap()
+                .forEach((account, cents) -> balances.put(account, cents.getAsLong()));
+        return balances;
+    }
+}
