@@ -518,7 +518,7 @@
               <configuration>
                 <compilerArgs>
                   <arg>-Xlint:all,-processing,-requires-automatic,-requires-transitive-automatic,-missing-explicit-ctor${lint.generated}</arg>
-                  <arg>-Werror</arg>
+                  <arg>${lint.strict}</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>-XDstringConcat=inline</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
@@ -532,7 +532,7 @@
                 <useModulePath>false</useModulePath>
                 <compilerArgs>
                   <arg>-Xlint:all,-processing,-requires-automatic,-requires-transitive-automatic,-missing-explicit-ctor${lint.generated}</arg>
-                  <arg>-Werror</arg>
+                  <arg>${lint.strict}</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
                   <arg>${errorprone.test}</arg>
@@ -784,6 +784,8 @@
       </activation>
       <properties>
         <quick.skip>true</quick.skip>
+        <!-- ./quorate and ./install build this way, also with a newer JDK, which has new warnings. -->
+        <lint.strict/>
         <errorprone.main/>
         <errorprone.test/>
       </properties>
@@ -810,6 +812,7 @@
       </activation>
       <properties>
         <quick.skip>false</quick.skip>
+        <lint.strict>-Werror</lint.strict>
       </properties>
     </profile>
     <profile>
