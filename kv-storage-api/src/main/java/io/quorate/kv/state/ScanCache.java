@@ -21,6 +21,9 @@ final class ScanCache {
     private static final long BYTES_MAX = 8 << 20;
     private static final int VALUE_BYTES_MAX = 1 << 10;
 
+    /** The most rows that one read adds, so that a long scan hardly pays for the cache. */
+    private static final int ROWS_OF_READ_MAX = 2_048;
+
     /** The approximate heap size of a row or range, excluding its bytes. */
     private static final int OVERHEAD_BYTES = 160;
 
@@ -76,12 +79,14 @@ final class ScanCache {
         return true;
     }
 
-    /** Reads a range from the source, and caches as much of it as the visitor takes. */
+    /** Reads a range from the source, and caches its beginning. */
     private final class Reading implements Changes.Visitor {
         private final Contents target = contents;
         private final KeyRange range;
         private final Predicate<Row> visitor;
-        private Optional<Bytes> stoppedAt = Optional.empty();
+        private int rows;
+        private Bytes lastCached = Bytes.EMPTY;
+        private boolean continues = true;
 
         Reading(KeyRange range, Predicate<Row> visitor) {
             this.range = range;
@@ -91,26 +96,27 @@ final class ScanCache {
         /** Returns whether the visitor wants more. */
         boolean run() {
             source.accept(range, this);
-            Optional<Bytes> end = stoppedAt.map(KeyRange::after).or(range::end);
+            boolean isComplete = continues && rows <= ROWS_OF_READ_MAX;
+            Optional<Bytes> end =
+                    isComplete ? range.end() : Optional.of(KeyRange.after(lastCached));
             if (reserve(range.begin().size() + end.map(Bytes::size).orElse(0))) {
                 target.ranges.add(new KeyRange(range.columnFamily(), range.begin(), end));
             }
-            return stoppedAt.isEmpty();
+            return continues;
         }
 
         @Override
         public boolean entry(Bytes key, Bytes value) {
             Row row = new Row(key, value.size(), Optional.of(value));
             boolean isSmall = value.size() <= VALUE_BYTES_MAX;
-            if (reserve(key.size() + (isSmall ? value.size() : 0))) {
+            if (++rows <= ROWS_OF_READ_MAX && reserve(key.size() + (isSmall ? value.size() : 0))) {
+                lastCached = key;
                 target.rows.put(
                         new QualifiedKey(range.columnFamily(), key),
                         isSmall ? row : new Row(key, value.size(), Optional.empty()));
             }
-            if (!visitor.test(row)) {
-                stoppedAt = Optional.of(key);
-            }
-            return stoppedAt.isEmpty();
+            continues = visitor.test(row);
+            return continues;
         }
 
         private boolean reserve(int bytes) {

@@ -79,6 +79,21 @@ class ScanCacheTest {
     }
 
     @Test
+    void longScansFillTheCacheBitByBit() {
+        for (int i = 0; i < 5_000; i++) {
+            store.put(Layout.number(i), Optional.of(Bytes.EMPTY));
+        }
+        for (int i = 0; i < 3; i++) {
+            compare(KeyRange.all("f"), Integer.MAX_VALUE);
+        }
+        passed = 0;
+
+        cache.forEach(KeyRange.all("f"), row -> true);
+
+        assertThat(passed).isZero();
+    }
+
+    @Test
     void passesOverEachDeletedKeyOnce() {
         for (int i = 0; i < KEYS; i++) {
             store.put(Layout.number(i), i % 100 == 0 ? Optional.of(Bytes.EMPTY) : Optional.empty());
