@@ -2,6 +2,7 @@ package io.quorate.server.frontend;
 
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.Member;
+import io.quorate.kv.protocol.ClientBudget;
 import io.quorate.kv.protocol.FrontEndContext;
 import io.quorate.kv.protocol.KvAdmission;
 import io.quorate.kv.protocol.KvFrontEnd;
@@ -13,6 +14,7 @@ import io.quorate.server.admin.AdminService;
 import io.quorate.server.config.ClientProtocols;
 import io.quorate.server.config.FrontEndAddresses;
 import io.quorate.server.config.NodeConfig;
+import io.quorate.server.credentials.NodeCredentials;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.peer.PeerDirectory;
 import io.quorate.server.status.OpenPorts;
@@ -33,6 +35,8 @@ public final class FrontEnds implements NodeService {
     private final NodeConfig config;
     private final ConsensusEngine engine;
     private final Gate gate;
+    private final NodeCredentials credentials;
+    private final ClientBudget budget;
     private final CallPaths paths;
     private final Optional<KvService> administration;
     private final PeerDirectory peers;
@@ -43,6 +47,8 @@ public final class FrontEnds implements NodeService {
             NodeConfig config,
             ConsensusEngine engine,
             Gate gate,
+            NodeCredentials credentials,
+            ClientBudget budget,
             CallPaths paths,
             Optional<AdminService> administration,
             PeerDirectory peers,
@@ -51,6 +57,8 @@ public final class FrontEnds implements NodeService {
         this.config = config;
         this.engine = engine;
         this.gate = gate;
+        this.credentials = credentials;
+        this.budget = budget;
         this.paths = paths;
         this.administration = administration.map(AdminService::calls);
         this.peers = peers;
@@ -118,12 +126,13 @@ public final class FrontEnds implements NodeService {
                         .serve(
                                 new FrontEndContext(
                                         address,
-                                        config.clients().tls(),
+                                        credentials.tls(),
                                         config.clients().certificates(),
                                         config.kvLimits().commandBytesMax() + OVERHEAD_BYTES_MAX,
                                         admission,
                                         admin.isPresent(),
-                                        Optional.of(node)));
+                                        Optional.of(node),
+                                        budget));
         ports.add(protocol, frontEnd, node.calls());
         LOG.info(
                 "node {} serves clients at {} over {}",

@@ -83,6 +83,13 @@ final class ConfigCommands {
                 default -> requireUnchanged(request, i, current.get(request.word(i)));
             }
         }
+        if (clientsMax > server.connectionsMax()) {
+            throw new RespError(
+                    "ERR CONFIG SET failed (possibly related to argument 'maxclients') - the node admits"
+                            + " at most "
+                            + server.connectionsMax()
+                            + " connections; see server.connections_max");
+        }
         server.clientsMax(clientsMax);
         server.idleSecondsMax(idleSecondsMax);
         reply.ok();
