@@ -57,10 +57,11 @@ final class RangeSet {
                         ? below.getKey()
                         : range.begin();
         Optional<Bytes> end = range.end();
-        for (Bytes next = ends.ceilingKey(begin);
-                next != null && reaches(end, next);
-                next = ends.ceilingKey(begin)) {
-            Optional<Bytes> joined = ends.remove(next);
+        for (Map.Entry<Bytes, Optional<Bytes>> next = ends.ceilingEntry(begin);
+                next != null && reaches(end, next.getKey());
+                next = ends.ceilingEntry(begin)) {
+            ends.remove(next.getKey());
+            Optional<Bytes> joined = next.getValue();
             if (end.isPresent() && isBelow(end.get(), joined)) {
                 end = joined;
             }

@@ -104,7 +104,7 @@ class LargeTransactionsTest {
             commit(Stream.of(i % 2 == 0 ? put(Layout.number(at)) : clear(range(at, at + 3L))));
         }
         for (int round = 0; round < 200; round++) {
-            long readVersion = 30 + random.nextInt(10);
+            long readVersion = 30L + random.nextInt(10);
             List<KeyRange> reads =
                     random.ints(20, 0, 2_000)
                             .mapToObj(at -> range(at, at + (long) random.nextInt(300)))
