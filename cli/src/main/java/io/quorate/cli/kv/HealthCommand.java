@@ -65,6 +65,7 @@ final class HealthCommand extends KvCommand {
                             .put("members", members));
         } else {
             kv.print(health + ", node " + reply.getLeader() + " leads");
+            verdict.concerns().forEach(concern -> kv.print(concern.text()));
             Table table = new Table("node", "clients at", "votes", "state");
             for (MemberHealth member : reply.getMembersList()) {
                 table.row(
