@@ -38,6 +38,10 @@ class InvalidOptionsTest {
             transport --batch=1025|--batch 1025 is not between 1 and --outstanding 1024
             transport --rounds=0|--rounds 0 is not between 1 and 1000
             transport --transports=x|unknown transport 'x'; on the class path: grpc, inmemory, thrift
+            --engines=paxos server|write --engines after 'server'
+            --processes failover|'quorate bench failover' has no option --processes
+            server --tls|--tls is for a running cluster, which --endpoints or --dir names
+            --json=same --report=same|--json and --report name the same file
             server --keys=0|--keys 0 is less than 1
             counter --report=page.html|this benchmark has no page: leave out --report
             """)

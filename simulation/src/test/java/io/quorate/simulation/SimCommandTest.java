@@ -31,6 +31,31 @@ class SimCommandTest {
     }
 
     @Test
+    void optionsThatAnotherMakesVoidAreReported() {
+        assertThat(run("sim", "--engine=canary", "--seed=1", "--seeds=9").err.lines())
+                .containsExactly("warning: --seeds has no effect with --seed");
+        assertThat(run("sim", "--engine=canary", "--seeds=1", "--lines=9").err.lines())
+                .containsExactly("warning: --lines has no effect without --seed");
+        Ran search = run("sim", "--engine=paxos", "--exhaustive", "--depth=1", "--quorum=grid:2x2");
+        assertThat(search.exit).isEqualTo(2);
+        assertThat(search.err).contains("--quorum is not possible with --exhaustive");
+    }
+
+    @Test
+    void aPipeGetsNoProgress() {
+        assertThat(run("sim", "--engine=raft", "--exhaustive", "--depth=2").err).isEmpty();
+    }
+
+    private static Ran onTerminal(String... words) {
+        System.setProperty("quorate.terminal", "true");
+        try {
+            return run(words);
+        } finally {
+            System.clearProperty("quorate.terminal");
+        }
+    }
+
+    @Test
     void jsonIsOneObject() {
         Ran ran = run("sim", "--engine", "paxos", "--seeds", "2", "--json");
         assertThat(ran.exit).isZero();
@@ -53,7 +78,7 @@ class SimCommandTest {
     @Test
     void bothEnginesAreSearched() {
         for (String engine : new String[] {"raft", "paxos"}) {
-            Ran ran = run("sim", "--engine", engine, "--exhaustive", "--depth", "4");
+            Ran ran = onTerminal("sim", "--engine", engine, "--exhaustive", "--depth", "4");
             assertThat(ran.exit).isZero();
             assertThat(ran.err).contains("depth 4, ");
             assertThat(ran.out)
