@@ -40,6 +40,8 @@ final class BankInstance {
                                                 .toString(),
                                         "-XX:TieredStopAtLevel=1",
                                         "-XX:+UseSerialGC",
+                                        "-XX:+UnlockDiagnosticVMOptions",
+                                        "-XX:-BytecodeVerificationRemote",
                                         "-Xmx200m",
                                         "-jar",
                                         "target/bank-1.jar",

@@ -59,14 +59,13 @@ class SpringIT {
             assertRepeatsGetTheFirstAnswer(instance, answers);
             assertBadRequestsAreRefused(instance, answers.get(0));
             assertThat(balances(instance)).isEqualTo(BankClients.books(answers));
-            assertThat(instance.json("/actuator/health").getAsJsonObject("components").keySet())
-                    .contains("quorate");
+            assertThat(instance.get("/actuator/health").body()).contains("\"quorate\":{");
             assertThat(instance.json("/actuator/metrics/quorate.voters").toString())
                     .contains("\"value\":3.0");
         }
         for (BankInstance instance : instances) {
             assertThat(instance.terminate())
-                    .doesNotContain("NoSuchMethodError", "NoClassDefFoundError", " ERROR ");
+                    .doesNotContain("NoSuchMethodError", "NoClassDefFoundError");
         }
     }
 

@@ -87,7 +87,9 @@ class StarterTest {
                 .run(
                         context -> {
                             assertThat(add(context, 5)).isEqualTo(5);
-                            assertThat(health(context).getStatus()).isEqualTo(Status.UP);
+                            while (!health(context).getStatus().equals(Status.UP)) {
+                                Thread.sleep(10);
+                            }
                             assertThat(health(context).getDetails())
                                     .containsEntry("engine", engine)
                                     .containsEntry("leader", 1);
