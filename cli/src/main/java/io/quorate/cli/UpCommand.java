@@ -15,6 +15,7 @@ import io.quorate.cli.local.Deadline;
 import io.quorate.cli.local.FolderMembers;
 import io.quorate.process.SameJava;
 import io.quorate.server.config.Config;
+import io.quorate.server.config.NodeFiles;
 import io.quorate.server.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -113,6 +114,8 @@ final class UpCommand extends JsonCommand {
             throws IOException, InterruptedException {
         ConfigFiles.refuse(ConfigFiles.mistakes(cluster.config(), cluster.endpoints().keySet()));
         warnAboutJavaOptions();
+        ConfigFiles.printWarnings(
+                NodeFiles.warnings(cluster.config(), cluster.endpoints().keySet()), err());
         ExitedNodes exited = new ExitedNodes(cluster);
         List<NodeId> absent = findAbsent(cluster, exited);
         try {

@@ -37,6 +37,10 @@ public final class NodeConfigs {
      * @throws IllegalArgumentException if there is no such member; the message gives advice
      */
     public static NodeConfig of(Config config, NodeId self) {
+        return ofFitted(HeapDefaults.fit(config, ProcessLimits.current()), self);
+    }
+
+    private static NodeConfig ofFitted(Config config, NodeId self) {
         DeploymentMode mode =
                 config.isStandalone() ? DeploymentMode.STANDALONE : DeploymentMode.REPLICATED;
         List<Member> members = config.members().stream().map(Config.MemberConfig::member).toList();
