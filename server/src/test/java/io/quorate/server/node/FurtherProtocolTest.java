@@ -14,6 +14,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -76,7 +77,7 @@ class FurtherProtocolTest {
         return new ConfigReader().read(file, Map.of(), List.of());
     }
 
-    private static String ask(String address) throws IOException {
+    private static String ask(String address, String question) {
         HostPort node = HostPort.parse(address);
         try (Socket socket = new Socket(node.host(), node.port());
                 PrintWriter out =
@@ -85,8 +86,10 @@ class FurtherProtocolTest {
                         new BufferedReader(
                                 new InputStreamReader(
                                         socket.getInputStream(), StandardCharsets.UTF_8))) {
-            out.println("status");
+            out.println(question);
             return in.readLine();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -97,7 +100,31 @@ class FurtherProtocolTest {
         assertThat(config.mistakes()).isEmpty();
         try (Node node = Node.start(NodeConfigs.of(config, NodeId.of(1)))) {
             assertThat(node.clientAddress("line")).contains(address);
-            assertThat(ask(address)).isEqualTo("node 1, 1 at " + address);
+            assertThat(ask(address, "status")).isEqualTo("node 1, 1 at " + address);
+        }
+    }
+
+    @Test
+    void learnsTheAddressesOfPeersAndWhetherItsNodeServes() throws IOException {
+        try (TestNodes nodes =
+                TestNodes.replicated(
+                        directory,
+                        3,
+                        "consensus.engine=raft",
+                        "consensus.storage=wal",
+                        "server.line_listen=localhost:0")) {
+            String first = nodes.address(1, "line");
+            TestNodes.await(() -> ask(first, "serving").equals("true"));
+            TestNodes.await(
+                    () -> ask(first, "status").contains("2 at " + nodes.address(2, "line")));
+
+            nodes.stop(2);
+            nodes.stop(3);
+            TestNodes.await(() -> ask(first, "serving").equals("false"));
+
+            String moved = nodes.start(2).clientAddress("line").orElseThrow();
+            TestNodes.await(() -> ask(first, "serving").equals("true"));
+            TestNodes.await(() -> ask(first, "status").contains("2 at " + moved));
         }
     }
 

@@ -61,6 +61,7 @@ public final class LineProtocol implements KvFrontEndProvider {
     private static final class Lines implements KvFrontEnd {
         private final FrontEndContext context;
         private final ServerSocket server;
+        private volatile boolean serving;
 
         Lines(FrontEndContext context) throws IOException {
             this.context = context;
@@ -81,8 +82,10 @@ public final class LineProtocol implements KvFrontEndProvider {
                         PrintWriter out =
                                 new PrintWriter(
                                         caller.getOutputStream(), true, StandardCharsets.UTF_8)) {
-                    in.readLine();
-                    out.println(status(caller.getInetAddress()));
+                    out.println(
+                            "serving".equals(in.readLine())
+                                    ? Boolean.toString(serving)
+                                    : status(caller.getInetAddress()));
                 } catch (IOException e) {
                     if (!server.isClosed()) {
                         throw new UncheckedIOException(e);
@@ -111,6 +114,11 @@ public final class LineProtocol implements KvFrontEndProvider {
         @Override
         public String address() {
             return new HostPort(context.host(), server.getLocalPort()).toString();
+        }
+
+        @Override
+        public void tellServing(boolean now) {
+            serving = now;
         }
 
         @Override

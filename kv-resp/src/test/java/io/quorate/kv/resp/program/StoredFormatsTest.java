@@ -79,7 +79,8 @@ class StoredFormatsTest {
                         .map(
                                 each ->
                                         new UnitResult(
-                                                UnitResult.Kind.values()[each.size()], wrap(each)))
+                                                List.of(UnitResult.Kind.values()).get(each.size()),
+                                                wrap(each)))
                         .toList();
         assertThat(UnitResult.decode(UnitResult.encode(results))).isEqualTo(results);
     }
