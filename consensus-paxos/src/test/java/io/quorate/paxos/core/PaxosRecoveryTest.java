@@ -67,6 +67,24 @@ class PaxosRecoveryTest {
     }
 
     @Test
+    void aChosenConfigurationIsReportedUntilItIsInEffect() {
+        Value members = Configuration.of(301, 0, Bench.voters(1, 4), "majority").value();
+        Bench bench = decide(Bench.of(3), 1, 300);
+        bench.receive(N2, new Accept(B2, 301, 0, 301, List.of(new Item(301, B2, 0, members))))
+                .sync();
+        assertThat(bench.core.learner().decided()).isLessThan(300);
+
+        Promise promise =
+                bench.receive(N3, new Prepare(Ballot.of(2, N3), 1))
+                        .sync()
+                        .take(Promise.class)
+                        .get(0);
+
+        assertThat(promise.decided()).isEqualTo(300);
+        assertThat(promise.reports()).extracting(Report::slot).containsExactly(301L);
+    }
+
+    @Test
     void aLogThatLacksSlotsOfTheStateDoesNotBeginAfterItsSnapshot() {
         Bench bench = Bench.of(3).receive(N2, new Accept(B2, 1, 0, 1, List.of(item(1)))).crash(1);
 

@@ -16,7 +16,7 @@ public final class ElectionBackoff {
     /** Starts with the configured timeouts. */
     public ElectionBackoff() {}
 
-    /** Call it whenever this node enters a new epoch, as a candidate or as a voter. */
+    /** Call it whenever this node enters a new epoch, in its own election or another's. */
     public void onElection() {
         multiplier = Math.min(FACTOR_MAX, Math.max(1, 2 * multiplier));
     }
