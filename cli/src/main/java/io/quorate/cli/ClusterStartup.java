@@ -183,9 +183,15 @@ final class ClusterStartup {
                             .formatted(
                                     cluster.endpoint(node), reply.getNode(), reply.getCluster()));
         }
-        return NodeHealth.of(reply).isStopped()
-                ? fail(node, reply.getExplanation())
-                : Optional.of(reply);
+        if (!NodeHealth.of(reply).isStopped()) {
+            return Optional.of(reply);
+        }
+        if (process == null) {
+            return fail(node, reply.getExplanation());
+        }
+        // Its process is about to start the node again, or to exit with advice.
+        waiting.put(node, reply.getExplanation());
+        return Optional.empty();
     }
 
     private Optional<StatusReply> fail(NodeId node, String reason) {

@@ -109,7 +109,7 @@ class WalCommandTest {
             assertThat(told.exit()).isEqualTo(1);
             assertThat(told.out())
                     .contains("damaged: ")
-                    .contains("note-0", "quorate cluster remove");
+                    .contains("note-0", "quorate cluster replace");
         }
     }
 
