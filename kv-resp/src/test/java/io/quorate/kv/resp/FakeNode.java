@@ -16,6 +16,7 @@ import io.quorate.kv.PositionedCommand;
 import io.quorate.kv.ProgramCall;
 import io.quorate.kv.ProgramId;
 import io.quorate.kv.SessionCall;
+import io.quorate.kv.program.ProgramContext;
 import io.quorate.kv.program.Programs;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvFailure;
@@ -76,6 +77,7 @@ final class FakeNode implements KvNode, KvService {
     Fault otherwise = Supplier::get;
     long nowMillis = 1_800_000_000_000L;
     int programCalls;
+    int changedBytesMax = ProgramContext.CHANGED_BYTES_MAX;
     int version = new RespProgram().version();
     ServingState state = ServingState.SERVING;
     private final LongAdder calls = new LongAdder();
@@ -102,7 +104,7 @@ final class FakeNode implements KvNode, KvService {
         KvCommand.Run run =
                 new KvCommand.Run(
                         new ProgramId("resp", version), arguments, limits(), List.of(NodeId.of(1)));
-        return apply(version == 1 ? run : LimitedCall.of(run), session);
+        return apply(version == 1 ? run : LimitedCall.of(run, changedBytesMax), session);
     }
 
     private KvOutcome apply(KvCommand.Action action, Optional<SessionCall> session) {

@@ -68,6 +68,20 @@ class RefusalsTest {
     }
 
     @Test
+    void theLimitOfChangesOfASmallLeaderHoldsForEachTransactionByItself() {
+        node.changedBytesMax = 4 << 20;
+
+        other.send("setrange a 900000 x");
+        client.send("multi", lines(3, "copy big c#"), "setrange b 900000 x", "exec");
+
+        assertThat(other.replies()).isEqualTo(":900001");
+        assertThat(client.replies()).endsWith("*4 :1 :1 :1 :900001");
+        assertThat(client.ask("multi", lines(4, "copy big d#"), "exec", "exists d0"))
+                .contains("exceeds the limit of 4194304 bytes", "more memory")
+                .endsWith(":0");
+    }
+
+    @Test
     void aReplyThatFitsOnlyAloneIsNotRefused() {
         other.send("incr n", "getrange big 0 900000");
         client.send("multi", "incr n", "mget" + " big".repeat(7), "getrange big 0 500000", "exec");

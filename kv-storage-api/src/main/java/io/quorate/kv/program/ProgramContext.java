@@ -14,7 +14,7 @@ public interface ProgramContext {
 
     /**
      * The most bytes that one call may change. This counts the keys and their new values, and in
-     * column families also the old values.
+     * column families also the old values. A leader with a small heap allows less.
      */
     int CHANGED_BYTES_MAX = 64 << 20;
 

@@ -28,6 +28,7 @@ final class Draft {
     private final Charges charges;
     private @Nullable ScanCache scans;
     private long changedBytes;
+    private long changedBytesMax = ProgramContext.CHANGED_BYTES_MAX;
     private boolean wasDiscarded;
     private @Nullable RuntimeException storeFailure;
 
@@ -186,11 +187,22 @@ final class Draft {
             throw new KvException(
                     new KvError.Invalid("the program writes, so it cannot run as a query"));
         }
-        if (changedBytes > ProgramContext.CHANGED_BYTES_MAX) {
-            throw new KvException(
-                    new KvError.TooLarge(
-                            "a program's change", changedBytes, ProgramContext.CHANGED_BYTES_MAX));
+        if (changedBytes > changedBytesMax) {
+            throw new KvException(tooManyChanges());
         }
+    }
+
+    private KvError tooManyChanges() {
+        KvError error = new KvError.TooLarge("a program's change", changedBytes, changedBytesMax);
+        return changedBytesMax >= ProgramContext.CHANGED_BYTES_MAX
+                ? error
+                : new KvError.Invalid(
+                        error.message()
+                                + "; split the call, or give the nodes more memory, which raises this limit");
+    }
+
+    void limitChanges(long bytesMax) {
+        changedBytesMax = bytesMax;
     }
 
     Map<String, Overlay> families() {

@@ -4,36 +4,52 @@ import io.quorate.api.Bytes;
 import io.quorate.kv.KvCommand;
 import io.quorate.kv.KvException;
 import io.quorate.kv.ProgramId;
+import io.quorate.kv.program.ProgramContext;
 import io.quorate.kv.program.Programs;
 import io.quorate.kv.program.TimeToLive;
 import io.quorate.kv.program.Work;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * The command for a call that fails once it exceeds {@link Work#CALL_STEPS_MAX}.
+ * The command for a call that fails once it exceeds {@link Work#CALL_STEPS_MAX}, or changes more
+ * than the leader has allowed.
  *
  * <p>A plain {@link KvCommand.Run} has no such limit, so that old logs keep their outcomes. A
  * limited call is a run of {@link #ID}, since released builds stop at a program that they lack, but
- * skip an unknown kind of command. Its first argument names the program: the version in 8 bytes,
- * and then the name. The arguments of that program follow.
+ * skip an unknown kind of command. Its first argument has the version of the program and the most
+ * bytes that the call may change, in 4 bytes each, and then the name. The arguments of that program
+ * follow.
  */
 public final class LimitedCall {
 
     /** The feature that all members must have before a limited call is proposed. */
     public static final ProgramId ID = new ProgramId(Programs.LIMITED_CALL, 1);
 
+    private static final int HEADER_BYTES = 2 * Integer.BYTES;
+
     private LimitedCall() {}
 
     /** The limited form of a call. {@link TimeToLive} needs none, since it touches one key. */
     public static KvCommand.Run of(KvCommand.Run run) {
+        return of(run, ProgramContext.CHANGED_BYTES_MAX);
+    }
+
+    /**
+     * As {@link #of(KvCommand.Run)}, with another limit than {@link
+     * ProgramContext#CHANGED_BYTES_MAX}.
+     */
+    public static KvCommand.Run of(KvCommand.Run run, int changedBytesMax) {
         ProgramId program = run.program();
         if (program.equals(TimeToLive.ID)) {
             return run;
         }
         List<Bytes> arguments = new ArrayList<>(1 + run.arguments().size());
-        arguments.add(Layout.number(program.version()).concat(Bytes.utf8(program.name())));
+        ByteBuffer header =
+                ByteBuffer.allocate(HEADER_BYTES).putInt(program.version()).putInt(changedBytesMax);
+        arguments.add(Bytes.wrap(header.array()).concat(Bytes.utf8(program.name())));
         arguments.addAll(run.arguments());
         return new KvCommand.Run(ID, arguments, run.limits(), run.members());
     }
@@ -56,14 +72,19 @@ public final class LimitedCall {
                                         run.members()));
     }
 
+    /** The most bytes that a well-formed limited call may change. */
+    static int changedBytesMax(KvCommand.Run limited) {
+        return limited.arguments().get(0).asByteBuffer().getInt(Integer.BYTES);
+    }
+
     private static Optional<ProgramId> program(Bytes encoded) {
-        if (encoded.size() < Long.BYTES) {
+        if (encoded.size() < HEADER_BYTES) {
             return Optional.empty();
         }
-        String name = encoded.slice(Long.BYTES, encoded.size()).toUtf8();
+        String name = encoded.slice(HEADER_BYTES, encoded.size()).toUtf8();
         try {
-            return Optional.of(new ProgramId(name, Math.toIntExact(Layout.number(encoded, 0))));
-        } catch (KvException | ArithmeticException malformed) {
+            return Optional.of(new ProgramId(name, encoded.asByteBuffer().getInt()));
+        } catch (KvException malformed) {
             return Optional.empty();
         }
     }

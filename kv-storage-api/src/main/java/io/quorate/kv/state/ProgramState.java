@@ -141,6 +141,7 @@ public final class ProgramState {
         if (command.program().equals(LimitedCall.ID)) {
             record(new ProgramUse(LimitedCall.ID, run.members()), changes);
             work.allow(Work.CALL_STEPS_MAX);
+            draft.limitChanges(LimitedCall.changedBytesMax(command));
         }
         RunClock clock = new RunClock(groupMillis, 0, timeOffsetMillis);
         KvOutcome outcome =

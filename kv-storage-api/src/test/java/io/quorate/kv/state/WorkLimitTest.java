@@ -184,7 +184,7 @@ class WorkLimitTest {
         assertThat(limited.program()).isEqualTo(new ProgramId("limited-call", 1));
         assertThat(limited.arguments())
                 .extracting(Bytes::toHex)
-                .containsExactly("000000000000000270", "61");
+                .containsExactly("000000020400000070", "61");
         assertThatThrownBy(() -> rig.apply(limited)).isInstanceOf(ProgramMissingException.class);
         assertThat(rig.versions.programs().awaited()).contains(missing);
         assertThat(Stream.of(List.<Bytes>of(), List.of(A), List.of(Layout.number(-1).concat(A))))

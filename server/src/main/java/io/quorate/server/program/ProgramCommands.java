@@ -9,9 +9,11 @@ import io.quorate.kv.KvLimits;
 import io.quorate.kv.ProgramCall;
 import io.quorate.kv.ProgramId;
 import io.quorate.kv.ProgramMissingException;
+import io.quorate.kv.program.ProgramContext;
 import io.quorate.kv.state.LimitedCall;
 import io.quorate.server.clock.Clocks;
 import io.quorate.server.config.NodeConfig;
+import io.quorate.server.config.ProcessLimits;
 import io.quorate.server.thread.Scheduler;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -33,6 +35,10 @@ public final class ProgramCommands {
     private static final long RETRY_MILLIS = 50;
 
     private final KvLimits limits;
+
+    /** The changes of a call are on the heap several times while it is applied. */
+    private final int changedBytesMax;
+
     private final ConsensusEngine engine;
     private final MemberPrograms members;
     private final Clocks clocks;
@@ -45,6 +51,12 @@ public final class ProgramCommands {
             Clocks clocks,
             Scheduler scheduler) {
         this.limits = config.kvLimits();
+        long affordable = ProcessLimits.current().scaled(ProgramContext.CHANGED_BYTES_MAX);
+        this.changedBytesMax =
+                (int)
+                        Math.min(
+                                ProgramContext.CHANGED_BYTES_MAX,
+                                Math.max(2L * limits.commandBytesMax(), affordable));
         this.engine = engine;
         this.members = members;
         this.clocks = clocks;
@@ -71,7 +83,9 @@ public final class ProgramCommands {
         if (program.isPresent() && !clocks.awaitsComparison()) {
             KvCommand.Run run = new KvCommand.Run(program.get(), call.arguments(), limits, ids);
             return CompletableFuture.completedFuture(
-                    members.allHave(LimitedCall.ID, ids) ? LimitedCall.of(run) : run);
+                    members.allHave(LimitedCall.ID, ids)
+                            ? LimitedCall.of(run, changedBytesMax)
+                            : run);
         }
         boolean mayChange = program.isPresent() || !members.haveAllReported(ids);
         if (mayChange && scheduler.nanoTime() - startNanos < REPORT_TIMEOUT.toNanos()) {

@@ -17,6 +17,9 @@ import java.util.Random;
  */
 final class IsolatedUnits {
 
+    private static final UnitResult SEND_ALONE =
+            new UnitResult(UnitResult.Kind.SEND_ALONE, List.of());
+
     private final ProgramContext context;
     private final CommandTable<DataCommand> commands;
     private final Fields in;
@@ -49,12 +52,11 @@ final class IsolatedUnits {
                     interpreter.writeBack();
                 }
             } catch (KvException e) {
-                return withoutLastUnit(refusal(e));
+                boolean mayFitAlone = budget.followsManyChanges() && !context.work().isExhausted();
+                return withoutLastUnit(mayFitAlone ? SEND_ALONE : refusal(e));
             }
         } while (!isLast);
-        return budget.fitsIntoReply()
-                ? results
-                : withoutLastUnit(new UnitResult(UnitResult.Kind.SEND_ALONE, List.of()));
+        return budget.fitsIntoReply() ? results : withoutLastUnit(SEND_ALONE);
     }
 
     private Interpreter interpreter(Budget budget) {

@@ -17,6 +17,17 @@ final class UnitBudget implements Budget {
      */
     private static final int CHANGE_STEPS = 8 * KEY_STEPS;
 
+    /** A call begins no further unit after it has written values of this size. */
+    private static final long BATCH_VALUE_BYTES = 1 << 20;
+
+    /**
+     * Changes up to this size, including an allowance for each key, hardly count towards the limit
+     * of a call.
+     */
+    private static final long FEW_CHANGED_BYTES = 64 << 10;
+
+    private static final int KEY_BYTES = 256;
+
     private final Work work;
     private final long firstStep;
 
@@ -24,6 +35,9 @@ final class UnitBudget implements Budget {
     private long earlierBytes;
 
     private long unitBytes;
+    private long valueBytes;
+    private long changes;
+    private boolean followsManyChanges;
 
     UnitBudget(Work work) {
         this.work = work;
@@ -32,8 +46,14 @@ final class UnitBudget implements Budget {
 
     void beginUnit() {
         work.allow(STEPS_MAX);
+        followsManyChanges = valueBytes + KEY_BYTES * changes > FEW_CHANGED_BYTES;
         earlierBytes += unitBytes;
         unitBytes = UnitResult.HEADER_BYTES;
+    }
+
+    /** Whether the earlier units have used a notable part of the changes that a call may make. */
+    boolean followsManyChanges() {
+        return followsManyChanges;
     }
 
     /** Whether the results so far fit into the reply of one call. */
@@ -44,7 +64,8 @@ final class UnitBudget implements Budget {
     @Override
     public boolean allowsAnotherUnit() {
         return work.steps() - firstStep < BATCH_STEPS
-                && earlierBytes + unitBytes < BATCH_REPLY_BYTES;
+                && earlierBytes + unitBytes < BATCH_REPLY_BYTES
+                && valueBytes < BATCH_VALUE_BYTES;
     }
 
     @Override
@@ -53,8 +74,10 @@ final class UnitBudget implements Budget {
     }
 
     @Override
-    public void changed(long valueBytes) {
-        spend(CHANGE_STEPS + valueBytes);
+    public void changed(long bytes) {
+        spend(CHANGE_STEPS + bytes);
+        valueBytes += bytes;
+        changes++;
     }
 
     @Override

@@ -23,7 +23,8 @@ public record UnitResult(Kind kind, List<Bytes> replies) {
         /** The unit exceeds a limit. */
         REFUSED,
         /**
-         * Its replies do not fit behind those of the earlier units, so it needs a call of its own.
+         * Its replies or changes do not fit behind those of the earlier units, so it needs a call
+         * of its own.
          */
         SEND_ALONE
     }
