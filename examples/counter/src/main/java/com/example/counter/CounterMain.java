@@ -1,17 +1,16 @@
 package com.example.counter;
 
-import io.quorate.api.Bytes;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
-import io.quorate.api.ProposalResult;
 import io.quorate.api.Replica;
+import io.quorate.api.TypedReplica;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Scanner;
 
-/** Runs one replica of a counter, and adds each line of the standard input to it. */
+/** Runs one replica of a counter, and adds each number of the standard input to it. */
 public final class CounterMain {
 
     private CounterMain() {}
@@ -32,14 +31,10 @@ public final class CounterMain {
                         .transport("thrift")
                         .start()) {
             System.out.println("node " + replica.awaitLeader(Duration.ofSeconds(30)) + " leads");
+            TypedReplica<Long, Long> typed = replica.typed(counter);
             Scanner numbers = new Scanner(System.in);
-            while (numbers.hasNextLine()) {
-                Bytes command = Bytes.utf8(numbers.nextLine());
-                ProposalResult outcome = replica.propose(command).toCompletableFuture().join();
-                System.out.println(
-                        outcome instanceof ProposalResult.Decided decided
-                                ? decided.result().toUtf8()
-                                : outcome);
+            while (numbers.hasNext()) {
+                System.out.println(typed.submit(numbers.nextLong()).toCompletableFuture().join());
             }
         }
     }

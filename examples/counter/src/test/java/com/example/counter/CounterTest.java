@@ -2,18 +2,14 @@ package com.example.counter;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.quorate.api.Bytes;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
-import io.quorate.api.ProposalResult;
 import io.quorate.api.Replica;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
+import io.quorate.api.TypedReplica;
 import io.quorate.runtime.generation.EngineChange;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.generation.SwitchableEngineFactory;
+import io.quorate.testkit.submit.StateMachineCheck;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -22,6 +18,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Three replicas in one process, over real connections and on real disks. */
 @Timeout(120)
@@ -35,6 +36,11 @@ class CounterTest {
     @AfterEach
     void closeAll() {
         replicas.values().forEach(Replica::close);
+    }
+
+    @Test
+    void isDeterministicAndItsSnapshotsAreComplete() {
+        StateMachineCheck.of(Counter::new, random -> random.nextLong(100)).check();
     }
 
     @Test
@@ -89,21 +95,13 @@ class CounterTest {
         }
     }
 
-    /** Adds to the counter once. A refused proposal has no effect, so it can be repeated. */
-    private void add(long number) throws InterruptedException {
-        while (true) {
-            ProposalResult result =
-                    replicas.get(leader())
-                            .propose(Bytes.utf8(Long.toString(number)))
-                            .toCompletableFuture()
-                            .join();
-            if (result instanceof ProposalResult.Refused) {
-                Thread.sleep(10);
-                continue;
-            }
-            result.orElseThrow();
-            return;
-        }
+    private void add(long number) {
+        NodeId any = replicas.keySet().iterator().next();
+        TypedReplica<Long, Long> typed = replicas.get(any).typed(counters.get(any));
+        String key = UUID.randomUUID().toString();
+        long sum = typed.submit(key, number).toCompletableFuture().join();
+        long again = typed.submit(key, number).toCompletableFuture().join();
+        assertEquals(sum, again);
     }
 
     private NodeId leader() throws InterruptedException {
@@ -118,15 +116,8 @@ class CounterTest {
         }
     }
 
-    /** A replica that knows no leader yet refuses a read, which can be repeated, too. */
-    private long valueAt(NodeId id) throws InterruptedException {
-        while (true) {
-            try {
-                return replicas.get(id).read(counters.get(id)::value).toCompletableFuture().join();
-            } catch (java.util.concurrent.CompletionException e) {
-                Thread.sleep(10);
-            }
-        }
+    private long valueAt(NodeId id) {
+        return replicas.get(id).read(counters.get(id)::value).toCompletableFuture().join();
     }
 
     private static String freeAddress() throws IOException {
