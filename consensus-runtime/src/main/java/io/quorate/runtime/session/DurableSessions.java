@@ -8,7 +8,10 @@ import io.quorate.api.StateSnapshot;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** Adds sessions to a state on disk, which commits their rows together with its own data. */
@@ -56,7 +59,14 @@ final class DurableSessions implements StateMachine {
 
     @Override
     public void restore(long position, InputStream in) throws IOException {
-        state.restore(position, in);
+        SnapshotWithRows snapshot = SnapshotWithRows.open(in);
+        state.restore(position, snapshot.state());
+        if (!snapshot.rows().isEmpty()) {
+            // The snapshot is from before the application became a DurableStateMachine.
+            Map<Bytes, Optional<Bytes>> added = new HashMap<>();
+            snapshot.rows().forEach((key, value) -> added.put(key, Optional.of(value)));
+            state.commit(position, added);
+        }
         deduplicator.load(state.sessionRows());
         deduplicator.onPlainCommands();
     }

@@ -5,15 +5,10 @@ import io.quorate.api.Decision;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
 import io.quorate.runtime.Invariant;
-import io.quorate.runtime.support.Fields;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.io.PushbackInputStream;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -27,8 +22,6 @@ import java.util.function.LongConsumer;
  * snapshots are stored unchanged. After that, a snapshot begins with the mark and the rows.
  */
 final class MemorySessions implements StateMachine {
-
-    private static final int END_OF_ROWS = -1;
 
     private final StateMachine state;
     private final Deduplicator deduplicator;
@@ -111,37 +104,15 @@ final class MemorySessions implements StateMachine {
     }
 
     @Override
-    public void restore(long position, InputStream snapshot) throws IOException {
-        PushbackInputStream in = new PushbackInputStream(snapshot, SessionCommand.MARK.size());
-        byte[] prefix = in.readNBytes(SessionCommand.MARK.size());
-        Map<Bytes, Bytes> rows = Map.of();
-        if (SessionCommand.isMarked(Bytes.wrap(prefix))) {
-            rows = readRows(new DataInputStream(in));
+    public void restore(long position, InputStream in) throws IOException {
+        SnapshotWithRows snapshot = SnapshotWithRows.open(in);
+        if (!snapshot.rows().isEmpty()) {
             marker.accept(position);
-        } else {
-            in.unread(prefix);
         }
-        state.restore(position, in);
-        deduplicator.load(rows);
+        state.restore(position, snapshot.state());
+        deduplicator.load(snapshot.rows());
         deduplicator.onPlainCommands();
         lastSessionCommand = 0;
-    }
-
-    private static Map<Bytes, Bytes> readRows(DataInputStream in) throws IOException {
-        Map<Bytes, Bytes> rows = new HashMap<>();
-        for (int keySize = in.readInt(); keySize != END_OF_ROWS; keySize = in.readInt()) {
-            Bytes key = read(in, keySize);
-            rows.put(key, read(in, in.readInt()));
-        }
-        return rows;
-    }
-
-    private static Bytes read(DataInputStream in, int size) throws IOException {
-        byte[] bytes = in.readNBytes(Math.max(0, size));
-        if (bytes.length != size) {
-            throw new IOException("the snapshot ends within a session row of " + size + " bytes");
-        }
-        return Bytes.wrap(bytes);
     }
 
     /** Does nothing: the application owns its state machine. */
@@ -154,13 +125,7 @@ final class MemorySessions implements StateMachine {
 
         @Override
         public void writeTo(OutputStream out) throws IOException {
-            DataOutputStream data = new DataOutputStream(out);
-            SessionCommand.MARK.writeTo(data);
-            for (Map.Entry<Bytes, Bytes> row : rows) {
-                Fields.bytes(data, row.getKey());
-                Fields.bytes(data, row.getValue());
-            }
-            data.writeInt(END_OF_ROWS);
+            SnapshotWithRows.writeRows(rows, out);
             state.writeTo(out);
         }
 

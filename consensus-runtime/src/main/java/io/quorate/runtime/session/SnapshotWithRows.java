@@ -1,0 +1,62 @@
+package io.quorate.runtime.session;
+
+import io.quorate.api.Bytes;
+import io.quorate.runtime.support.Fields;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PushbackInputStream;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * A snapshot that is being read. If its state kept sessions in memory, the mark and the rows
+ * precede the application's bytes.
+ *
+ * @param rows empty if the snapshot has none
+ * @param state the application's bytes
+ */
+record SnapshotWithRows(Map<Bytes, Bytes> rows, InputStream state) {
+
+    private static final int END_OF_ROWS = -1;
+
+    static void writeRows(Iterable<Map.Entry<Bytes, Bytes>> rows, OutputStream snapshot)
+            throws IOException {
+        DataOutputStream out = new DataOutputStream(snapshot);
+        SessionCommand.MARK.writeTo(out);
+        for (Map.Entry<Bytes, Bytes> row : rows) {
+            Fields.bytes(out, row.getKey());
+            Fields.bytes(out, row.getValue());
+        }
+        out.writeInt(END_OF_ROWS);
+    }
+
+    static SnapshotWithRows open(InputStream snapshot) throws IOException {
+        PushbackInputStream in = new PushbackInputStream(snapshot, SessionCommand.MARK.size());
+        byte[] prefix = in.readNBytes(SessionCommand.MARK.size());
+        if (SessionCommand.isMarked(Bytes.wrap(prefix))) {
+            return new SnapshotWithRows(readRows(new DataInputStream(in)), in);
+        }
+        in.unread(prefix);
+        return new SnapshotWithRows(Map.of(), in);
+    }
+
+    private static Map<Bytes, Bytes> readRows(DataInputStream in) throws IOException {
+        Map<Bytes, Bytes> rows = new HashMap<>();
+        for (int keySize = in.readInt(); keySize != END_OF_ROWS; keySize = in.readInt()) {
+            Bytes key = read(in, keySize);
+            rows.put(key, read(in, in.readInt()));
+        }
+        return rows;
+    }
+
+    private static Bytes read(DataInputStream in, int size) throws IOException {
+        byte[] bytes = in.readNBytes(Math.max(0, size));
+        if (bytes.length != size) {
+            throw new IOException("the snapshot ends within a session row of " + size + " bytes");
+        }
+        return Bytes.wrap(bytes);
+    }
+}

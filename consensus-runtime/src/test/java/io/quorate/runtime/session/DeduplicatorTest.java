@@ -1,0 +1,223 @@
+package io.quorate.runtime.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Decision;
+import io.quorate.api.DurableStateMachine;
+import io.quorate.api.StateMachine;
+import io.quorate.api.StateSnapshot;
+import io.quorate.runtime.session.Outcome.Kind;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class DeduplicatorTest {
+
+    /** Counts its commands, and returns each as its result. */
+    private static class Count implements StateMachine {
+        long count;
+        long position;
+
+        @Override
+        public long lastApplied() {
+            return position;
+        }
+
+        @Override
+        public List<Bytes> apply(List<Decision> decisions) {
+            count += decisions.size();
+            position = decisions.get(decisions.size() - 1).position();
+            return decisions.stream().map(Decision::command).toList();
+        }
+
+        @Override
+        public StateSnapshot prepareSnapshot() {
+            return new Saved(position, count);
+        }
+
+        @Override
+        public void restore(long restored, InputStream in) throws IOException {
+            count = in.read();
+            position = restored;
+        }
+
+        @Override
+        public void close() {}
+    }
+
+    private static final class DurableCount extends Count implements DurableStateMachine {
+        final Map<Bytes, Bytes> rows = new HashMap<>();
+
+        @Override
+        public Bytes execute(Decision decision) {
+            count++;
+            return decision.command();
+        }
+
+        @Override
+        public void commit(long committed, Map<Bytes, Optional<Bytes>> changes) {
+            changes.forEach((key, value) -> rows.compute(key, (same, old) -> value.orElse(null)));
+            position = committed;
+        }
+
+        @Override
+        public Map<Bytes, Bytes> sessionRows() {
+            return rows;
+        }
+    }
+
+    private record Saved(long position, long count) implements StateSnapshot {
+        @Override
+        public void writeTo(OutputStream out) throws IOException {
+            out.write((int) count);
+        }
+
+        @Override
+        public void close() {}
+    }
+
+    private static final Bytes PAY = Bytes.utf8("pay");
+    private static final SessionCommand.Key KEY = new SessionCommand.Key(100, 10, Bytes.utf8("k"));
+
+    private Count state = new Count();
+    private StateMachine machine = ReplicaSessions.withSessions(state);
+
+    private void use(Count other) {
+        state = other;
+        machine = ReplicaSessions.withSessions(other);
+    }
+
+    private Outcome apply(Bytes command) {
+        return Outcome.decode(
+                machine.apply(List.of(new Decision(machine.lastApplied() + 1, 1, command))).get(0));
+    }
+
+    private void open() {
+        assertThat(apply(new SessionCommand.Open(1_000, 500).encode()).kind())
+                .isEqualTo(Kind.OPENED);
+    }
+
+    private Outcome call(long time, long sequence, SessionCommand.Key key, Bytes command) {
+        return apply(
+                new SessionCommand.Call(time, 1, sequence, sequence - 1, key, command).encode());
+    }
+
+    private byte[] snapshot() throws IOException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        machine.prepareSnapshot().writeTo(out);
+        return out.toByteArray();
+    }
+
+    @Test
+    void withoutASessionSnapshotsAreThoseOfTheApplication() throws IOException {
+        apply(PAY);
+        apply(new SessionCommand.Blank().encode());
+        assertThat(snapshot()).containsExactly(1);
+
+        machine.restore(9, new ByteArrayInputStream(new byte[] {7}));
+        assertThat(state.count).isEqualTo(7);
+    }
+
+    @Test
+    void aKeyLastsForItsLifetimeAndThenLeavesTheStore() {
+        DurableCount durable = new DurableCount();
+        use(durable);
+        open();
+        call(1_000, 1, KEY, PAY);
+        assertThat(call(1_100, 2, KEY, PAY)).isEqualTo(Outcome.applied(PAY));
+        assertThat(state.count).isEqualTo(1);
+
+        call(1_101, 3, null, PAY);
+        assertThat(durable.rows).doesNotContainKey(SessionRows.keyKey(KEY.name())).hasSize(3);
+        call(1_101, 4, KEY, PAY);
+        assertThat(state.count).isEqualTo(3);
+    }
+
+    @Test
+    void anExpiredSessionExecutesNothing() {
+        open();
+        assertThat(call(1_501, 1, null, PAY).kind()).isEqualTo(Kind.SESSION_EXPIRED);
+        assertThat(state.count).isZero();
+    }
+
+    @Test
+    void commandsAndResultsMayBeginWithTheMark() {
+        open();
+        Bytes marked = Outcome.retry("no").encode();
+        assertThat(call(1_000, 1, null, marked)).isEqualTo(Outcome.applied(marked));
+    }
+
+    @Test
+    void aStateThatLostItsRowsAndAnUnknownCommandStopTheReplica() {
+        assertThatThrownBy(() -> call(1_000, 1, null, PAY))
+                .hasMessageContaining("lost its session rows");
+        assertThatThrownBy(() -> apply(SessionCommand.MARK.concat(Bytes.wrap(new byte[] {9}))))
+                .hasMessageContaining("newer version");
+    }
+
+    @Test
+    void aStateOnDiskContinuesFromTheSnapshotOfOneInMemory() throws IOException {
+        open();
+        call(1_000, 1, KEY, PAY);
+        byte[] snapshot = snapshot();
+
+        use(new DurableCount());
+        machine.restore(2, new ByteArrayInputStream(snapshot));
+        use(state);
+
+        assertThat(call(1_000, 2, KEY, PAY)).isEqualTo(Outcome.applied(PAY));
+        assertThat(state.count).isEqualTo(1);
+    }
+
+    @Test
+    void theStoredFormatsStayAsTheyAre() throws IOException {
+        open();
+        call(1_000, 1, KEY, PAY);
+        String mark = "00f55375622dc271";
+        String time = "00000000000003e8";
+        String one = "0000000000000001";
+        String pay = "706179";
+
+        assertThat(new SessionCommand.Open(1_000, 1).encode().toHex())
+                .isEqualTo(mark + "01" + time + one);
+        assertThat(new SessionCommand.Call(1_000, 1, 1, 0, KEY, PAY).encode().toHex())
+                .isEqualTo(
+                        mark
+                                + "03"
+                                + time
+                                + one
+                                + one
+                                + "0001"
+                                + "0000000000000064"
+                                + "0000000a"
+                                + "016b"
+                                + pay);
+        assertThat(Bytes.wrap(snapshot()).toHex())
+                .isEqualTo(
+                        mark
+                                + ("0000000174" + "0000000901" + time)
+                                + ("0000000973"
+                                        + one
+                                        + "00000018"
+                                        + "00000000000001f4"
+                                        + time
+                                        + "0000000000000000")
+                                + ("000000116f" + one + one + "00000003" + pay)
+                                + ("000000026b6b"
+                                        + "0000000f"
+                                        + "000000000000044c"
+                                        + "acf3978d"
+                                        + pay)
+                                + "ffffffff"
+                                + "01");
+    }
+}
