@@ -90,7 +90,7 @@ class StateMachineCheckTest {
         class LocalResult extends Visits {
             @Override
             protected Long execute(String page) {
-                return super.execute(page) + System.identityHashCode(this);
+                return super.execute(page) + executedHere;
             }
         }
         assertThatThrownBy(() -> check(LocalResult::new))
