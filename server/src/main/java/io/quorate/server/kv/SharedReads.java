@@ -3,8 +3,8 @@ package io.quorate.server.kv;
 import io.quorate.api.Burst;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ReadResult;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -29,7 +29,7 @@ final class SharedReads {
 
     private final Supplier<CompletionStage<ReadResult>> engine;
     private final Executor readers;
-    private List<Read<?>> waiting = new ArrayList<>();
+    private Queue<Read<?>> waiting = new ArrayDeque<>();
     private int inFlight;
 
     /** Whether a read index is about to be requested for the waiting reads. */
@@ -71,7 +71,7 @@ final class SharedReads {
 
     /** Requests one read index for all waiting reads, if there are any. */
     private void requestForWaiting() {
-        List<Read<?>> group;
+        Queue<Read<?>> group;
         synchronized (this) {
             requestScheduled = false;
             group = waiting;
@@ -79,7 +79,7 @@ final class SharedReads {
                 inFlight--;
                 return;
             }
-            waiting = new ArrayList<>();
+            waiting = new ArrayDeque<>();
         }
         requestReadIndex()
                 .whenComplete(
@@ -97,7 +97,7 @@ final class SharedReads {
         }
     }
 
-    private void answer(List<Read<?>> group, ReadResult readIndex, @Nullable Throwable failure) {
+    private void answer(Queue<Read<?>> group, ReadResult readIndex, @Nullable Throwable failure) {
         try {
             readers.execute(() -> end(group, readIndex, failure));
         } catch (RejectedExecutionException e) {
@@ -105,11 +105,18 @@ final class SharedReads {
         }
     }
 
+    /**
+     * Drops each read once it is answered: the replies of a whole group may not fit into the heap.
+     */
     private static void end(
-            List<Read<?>> group, ReadResult readIndex, @Nullable Throwable failure) {
-        for (int first = 0; first < group.size(); first += BURST_MAX) {
-            List<Read<?>> part = group.subList(first, Math.min(group.size(), first + BURST_MAX));
-            Burst.run(() -> part.forEach(read -> read.end(readIndex, failure)));
+            Queue<Read<?>> group, ReadResult readIndex, @Nullable Throwable failure) {
+        while (!group.isEmpty()) {
+            Burst.run(
+                    () -> {
+                        for (int i = 0; i < BURST_MAX && !group.isEmpty(); i++) {
+                            group.remove().end(readIndex, failure);
+                        }
+                    });
         }
     }
 
