@@ -7,7 +7,10 @@ import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.netty.NettySslContextServerCredentials;
 import io.grpc.protobuf.services.HealthStatusManager;
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.RecvByteBufAllocator;
 import io.quorate.api.HostPort;
 import io.quorate.kv.protocol.ClientBudget;
 import io.quorate.kv.protocol.FrontEndContext;
@@ -25,6 +28,21 @@ final class GrpcFrontEnd implements KvFrontEnd {
     private static final long KEEPALIVE_SECONDS = 60;
 
     private static final long HANDSHAKE_SECONDS = 10;
+
+    /**
+     * The size of one HTTP/2 frame. A request that is still arriving keeps each buffer that holds
+     * one of its frames, so with larger reads it would take many times the memory that it is
+     * charged.
+     */
+    private static final int READ_BYTES_MAX = 16 << 10;
+
+    private static final int READ_BYTES_MIN = 64;
+    private static final int READ_BYTES_FIRST = 2 << 10;
+
+    // Netty 4.1, which an application may bring, lacks the replacement.
+    @SuppressWarnings("deprecation")
+    private static final ChannelOption<RecvByteBufAllocator> READ_BUFFERS =
+            ChannelOption.RCVBUF_ALLOCATOR;
 
     /**
      * The window in which the cancelled calls of a connection are counted; too many close it. Each
@@ -62,6 +80,10 @@ final class GrpcFrontEnd implements KvFrontEnd {
                             .workerEventLoopGroup(threads)
                             .channelFactory(connections::newListener)
                             .handshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS)
+                            .withChildOption(
+                                    READ_BUFFERS,
+                                    new AdaptiveRecvByteBufAllocator(
+                                            READ_BYTES_MIN, READ_BYTES_FIRST, READ_BYTES_MAX))
                             .directExecutor()
                             .addTransportFilter(connections)
                             .addStreamTracerFactory(CallMemory.FACTORY)

@@ -17,7 +17,8 @@ final class HeapDefaults {
                     "window_bytes_max",
                     "apply_ahead_bytes_max",
                     "log_cache_bytes",
-                    "cache_bytes");
+                    "cache_bytes",
+                    "catch_up_bytes_max");
 
     private HeapDefaults() {}
 

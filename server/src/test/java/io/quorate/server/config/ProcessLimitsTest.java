@@ -78,6 +78,7 @@ class ProcessLimitsTest {
                 .containsEntry("consensus.raft.uncommitted_bytes_max", Long.toString(8 * MIB))
                 .containsEntry("consensus.raft.inflight_bytes_max", Long.toString(2 * MIB))
                 .containsEntry("consensus.raft.apply_ahead_bytes_max", Long.toString(2 * MIB))
+                .containsEntry("consensus.paxos.catch_up_bytes_max", Long.toString(128 * MIB))
                 .containsEntry("consensus.paxos.cache_bytes", Long.toString(4 * MIB))
                 .containsEntry("consensus.paxos.window_bytes_max", Long.toString(4 * MIB))
                 .containsEntry("consensus.raft.log_cache_bytes", "32MiB");
