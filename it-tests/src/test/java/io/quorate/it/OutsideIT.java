@@ -22,7 +22,15 @@ import org.junit.jupiter.api.io.TempDir;
 class OutsideIT {
 
     private static final List<String> PROJECTS =
-            List.of("client", "counter", "election", "engine", "program", "store", "transport");
+            List.of(
+                    "client",
+                    "counter",
+                    "election",
+                    "engine",
+                    "inventory",
+                    "program",
+                    "store",
+                    "transport");
 
     @TempDir Path directory;
 
