@@ -21,15 +21,13 @@ final class NodeProcess {
     /** Enough time to transfer leadership and to close, unless a part of the node hangs. */
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(20);
 
-    private static final Runnable NOTHING = () -> {};
-
     private final Node node;
     private final NodeId self;
 
     private final PrintWriter err;
     private final BoundedClose close;
     private final Thread hook;
-    private final AtomicReference<Runnable> lastWords = new AtomicReference<>(NOTHING);
+    private final AtomicReference<Runnable> lastWords = new AtomicReference<>(() -> {});
 
     /** Installs a shutdown hook that closes the node. */
     NodeProcess(Node node, PrintWriter err) {
@@ -83,7 +81,7 @@ final class NodeProcess {
     void closeAndThen(Runnable print) {
         lastWords.set(print);
         close.await();
-        lastWords.getAndSet(NOTHING).run();
+        lastWords.getAndSet(() -> {}).run();
     }
 
     private void onCloseFailure(Throwable failure) {
@@ -91,7 +89,7 @@ final class NodeProcess {
             err.printf(
                     "node %s has not closed within %s s: its process is killed%n",
                     self, CLOSE_TIMEOUT.toSeconds());
-            lastWords.getAndSet(NOTHING).run();
+            lastWords.getAndSet(() -> {}).run();
             kill();
         } else {
             err.println("node " + self + " could not close: " + CommandRunner.message(failure));

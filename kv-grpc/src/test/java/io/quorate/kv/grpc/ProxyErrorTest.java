@@ -2,6 +2,7 @@ package io.quorate.kv.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.HostPort;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvSecurity;
@@ -31,9 +32,14 @@ class ProxyErrorTest {
     @ParameterizedTest
     @ValueSource(strings = {"502", "503"})
     void callEndsThoughTheConnectionStaysOpen(String status) throws Exception {
-        try (ServerSocket proxy = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+        try (ServerSocket proxy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             GrpcConnection client =
-                    new GrpcConnection("127.0.0.1:" + proxy.getLocalPort(), KvSecurity.NONE);
+                    new GrpcConnection(
+                            new HostPort(
+                                            proxy.getInetAddress().getHostAddress(),
+                                            proxy.getLocalPort())
+                                    .toString(),
+                            KvSecurity.NONE);
             client.prepare();
             try (Socket socket = proxy.accept()) {
                 send(socket, SETTINGS, 0, 0, "");

@@ -8,7 +8,6 @@ import io.quorate.api.Burst;
 import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +38,14 @@ final class FrameDecoder extends ByteToMessageDecoder {
         }
     }
 
+    /** Counts the bytes of incomplete frames. */
+    interface Memory {
+        /**
+         * Returns false, and counts nothing, if the bytes do not fit. A negative number releases.
+         */
+        boolean tryAdd(long bytes);
+    }
+
     private static final int HEAD_BYTES = 128;
 
     /**
@@ -52,7 +59,7 @@ final class FrameDecoder extends ByteToMessageDecoder {
 
     private final long frameTimeoutNanos;
 
-    private final LongPredicate memory;
+    private final Memory memory;
     private long ownPartialBytes;
     private @Nullable Future<?> deadline;
 
@@ -60,7 +67,7 @@ final class FrameDecoder extends ByteToMessageDecoder {
     private int skipped;
 
     /** Creates a decoder that treats every oversized frame as an error. */
-    FrameDecoder(int bytesMax, LongPredicate memory, long frameTimeoutNanos) {
+    FrameDecoder(int bytesMax, Memory memory, long frameTimeoutNanos) {
         this(bytesMax, 0, memory, frameTimeoutNanos);
     }
 
@@ -73,7 +80,7 @@ final class FrameDecoder extends ByteToMessageDecoder {
      * @param memory counts a change in the bytes of an incomplete frame, or refuses it
      * @param frameTimeoutNanos how long a frame may take to arrive
      */
-    FrameDecoder(int bytesMax, int skippedBytesMax, LongPredicate memory, long frameTimeoutNanos) {
+    FrameDecoder(int bytesMax, int skippedBytesMax, Memory memory, long frameTimeoutNanos) {
         this.bytesMax = bytesMax;
         this.skippedBytesMax = skippedBytesMax;
         this.memory = memory;
@@ -163,7 +170,7 @@ final class FrameDecoder extends ByteToMessageDecoder {
 
     private void countPartial(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
         int bytes = in.readableBytes();
-        if (!memory.test(bytes - ownPartialBytes)) {
+        if (!memory.tryAdd(bytes - ownPartialBytes)) {
             if (bytes < HEADER_BYTES + HEAD_BYTES) {
                 throw new DecoderException("too many frames that are not complete");
             }
@@ -177,7 +184,7 @@ final class FrameDecoder extends ByteToMessageDecoder {
     }
 
     private void releasePartial() {
-        memory.test(-ownPartialBytes);
+        memory.tryAdd(-ownPartialBytes);
         ownPartialBytes = 0;
         if (deadline != null) {
             deadline.cancel(false);

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Burst;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ReadResult;
+import java.lang.ref.WeakReference;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
 class SharedReadsTest {
@@ -105,5 +107,25 @@ class SharedReadsTest {
                             throw new RejectedExecutionException("closed");
                         });
         assertThat(late.read(readIndex -> 1).toCompletableFuture()).isCompletedExceptionally();
+    }
+
+    @Test
+    void aGroupKeepsNoReplyThatItHasSent() {
+        AtomicReference<WeakReference<Object>> sent = new AtomicReference<>();
+        read(4);
+        reads.read(readIndex -> new Object())
+                .thenAccept(reply -> sent.set(new WeakReference<>(reply)));
+        read(40);
+        CompletableFuture<Boolean> collected =
+                reads.read(
+                                readIndex -> {
+                                    System.gc();
+                                    return sent.get().get() == null;
+                                })
+                        .toCompletableFuture();
+        while (!asked.isEmpty()) {
+            asked.remove().complete(ReadResult.Ready.at(1));
+        }
+        assertThat(collected).isCompletedWithValue(true);
     }
 }
