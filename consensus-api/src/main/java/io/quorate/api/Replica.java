@@ -10,6 +10,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A replica of an application's own state machine, with its storage, its transport and its engine,
@@ -75,27 +76,44 @@ public final class Replica implements AutoCloseable {
      * SubmitLimits#timeout}. Commands that are in flight together may be applied in any order.
      *
      * <p>A state that survives a restart must be a {@link DurableStateMachine}. This replica's own
-     * state may lag behind the result; {@link #read} waits for it.
+     * state may lag behind the result; {@link #read} waits for it. For a {@link TypedStateMachine},
+     * use {@link #typed}.
      *
      * @return completes with the state machine's result, or with a {@link ConsensusException}.
      *     After {@link ConsensusError.Timeout} or {@link ConsensusError.LeadershipLost}, the
      *     command takes effect once or never; after any other error, never
      */
     public CompletionStage<Bytes> submit(Bytes command) {
-        return sessions.submit(null, Objects.requireNonNull(command, "command"));
+        return submitChecked(null, command);
     }
 
     /**
      * As {@link #submit(Bytes)}, for a caller who may repeat the call, at any replica. For {@link
      * SubmitLimits#keyLifetime}, the same key and command get the first result without being
-     * applied again. The same key with another command fails with {@link ConsensusError.Invalid}.
+     * applied again. The same key with other bytes fails with {@link ConsensusError.Invalid}.
      *
      * @param key an idempotency key of 1 to {@link SubmitLimits#KEY_BYTES_MAX} bytes, such as a
      *     UUID
      */
     public CompletionStage<Bytes> submit(String key, Bytes command) {
-        return sessions.submit(
-                Objects.requireNonNull(key, "key"), Objects.requireNonNull(command, "command"));
+        return submitChecked(Objects.requireNonNull(key, "key"), command);
+    }
+
+    private CompletionStage<Bytes> submitChecked(@Nullable String key, Bytes command) {
+        ConsensusError problem = problemOf(command);
+        return problem == null
+                ? sessions.submit(key, command)
+                : CompletableFuture.failedStage(problem.asException());
+    }
+
+    /**
+     * A typed state machine stops at a command that it cannot decode, so none may reach the log.
+     */
+    private @Nullable ConsensusError problemOf(Bytes command) {
+        Objects.requireNonNull(command, "command");
+        return stateMachine instanceof TypedStateMachine<?, ?> typed
+                ? typed.problemOf(command)
+                : null;
     }
 
     /**
@@ -121,7 +139,10 @@ public final class Replica implements AutoCloseable {
      *     ConsensusEngine#propose}
      */
     public CompletionStage<ProposalResult> propose(Bytes command) {
-        return sessions.propose(command);
+        ConsensusError problem = problemOf(command);
+        return problem == null
+                ? sessions.propose(command)
+                : CompletableFuture.completedStage(new ProposalResult.Refused(problem));
     }
 
     /**

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A state in memory, whose commands and results have the application's own types. Use it through
@@ -28,6 +29,9 @@ public abstract class TypedStateMachine<C, R> implements StateMachine {
 
     private static final Bytes RETURNED = Bytes.wrap(new byte[] {0});
     private static final Bytes THROWN = Bytes.wrap(new byte[] {1});
+
+    private static final Bytes RETURNED_NULL = Bytes.wrap(new byte[] {2});
+    private static final Bytes NOT_ENCODED = Bytes.wrap(new byte[] {3});
 
     private final Codec<C> commands;
     private final Codec<R> results;
@@ -60,26 +64,43 @@ public abstract class TypedStateMachine<C, R> implements StateMachine {
     protected abstract void load(DataInputStream in) throws IOException;
 
     /**
-     * Encodes a command for {@link Replica#submit} or {@link Replica#propose}. A decided command
-     * that a replica cannot decode stops that replica, so this method also checks that it can.
+     * Encodes a command for {@link Replica#submit} or {@link Replica#propose}.
      *
      * @throws RuntimeException if the codec fails
      */
     public final Bytes encodeCommand(C command) {
-        Bytes encoded = commands.encode(command);
-        commands.decode(encoded);
-        return encoded;
+        return commands.encode(command);
+    }
+
+    /** Why these bytes are not a command; null if they are one. */
+    final @Nullable ConsensusError problemOf(Bytes command) {
+        try {
+            commands.decode(command);
+            return null;
+        } catch (RuntimeException e) {
+            return new ConsensusError.Invalid("the state machine cannot decode the command: " + e);
+        }
     }
 
     /**
      * Decodes a result of {@link #apply}.
      *
      * @throws CommandFailedException if {@link #execute} threw an exception
+     * @throws IllegalStateException if the command was applied, but the codec failed on its result
      */
+    // The result is null only if execute has returned null.
+    @SuppressWarnings("NullAway")
     public final R decodeResult(Bytes result) {
         Bytes body = result.slice(1, result.size());
         if (result.startsWith(RETURNED)) {
             return results.decode(body);
+        }
+        if (result.startsWith(RETURNED_NULL)) {
+            return null;
+        }
+        if (result.startsWith(NOT_ENCODED)) {
+            throw new IllegalStateException(
+                    "the command was applied, but its result cannot be encoded: " + body.toUtf8());
         }
         String[] typeAndMessage = body.toUtf8().split(" ", 2);
         throw new CommandFailedException(typeAndMessage[0], typeAndMessage[1]);
@@ -108,13 +129,19 @@ public abstract class TypedStateMachine<C, R> implements StateMachine {
     }
 
     private Bytes resultOf(C command) {
+        R result;
         try {
-            return RETURNED.concat(results.encode(execute(command)));
+            result = execute(command);
         } catch (UncheckedIOException e) {
             throw e;
         } catch (RuntimeException e) {
             String type = e.getClass().getName();
             return THROWN.concat(Bytes.utf8(type + " " + Objects.toString(e.getMessage(), type)));
+        }
+        try {
+            return result == null ? RETURNED_NULL : RETURNED.concat(results.encode(result));
+        } catch (RuntimeException e) {
+            return NOT_ENCODED.concat(Bytes.utf8(e.toString()));
         }
     }
 

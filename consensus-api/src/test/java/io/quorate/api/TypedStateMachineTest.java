@@ -86,12 +86,40 @@ class TypedStateMachineTest {
     }
 
     @Test
-    void aCommandThatCannotBeDecodedIsNeverEncodedNorSkipped() {
+    void aCommandThatCannotBeDecodedIsRefusedOrStopsTheReplica() {
         Sum lopsided =
                 new Sum(Codec.of(value -> new byte[1], bytes -> ByteBuffer.wrap(bytes).getLong()));
-        assertThatThrownBy(() -> lopsided.encodeCommand(1L)).hasMessageContaining("cannot decode");
+        assertThat(lopsided.problemOf(lopsided.encodeCommand(1L)))
+                .isInstanceOf(ConsensusError.Invalid.class);
         assertThatThrownBy(() -> sum.apply(List.of(new Decision(1, 1, Bytes.utf8("x")))))
                 .hasMessageContaining("cannot decode");
+    }
+
+    @Test
+    void anAppliedCommandIsNeverReportedAsRejected() {
+        Codec<String> fragile = Codec.of(text -> new byte[Integer.parseInt(text)], bytes -> "");
+        TypedStateMachine<String, String> echo =
+                new TypedStateMachine<>(Codec.STRING, fragile) {
+                    @Override
+                    protected String execute(String command) {
+                        return command.isEmpty() ? null : command;
+                    }
+
+                    @Override
+                    protected void save(DataOutputStream out) {}
+
+                    @Override
+                    protected void load(DataInputStream in) {}
+                };
+        List<Bytes> results =
+                echo.apply(
+                        List.of(
+                                new Decision(1, 1, Bytes.EMPTY),
+                                new Decision(2, 1, Bytes.utf8("x"))));
+
+        assertThat(echo.decodeResult(results.get(0))).isNull();
+        assertThatThrownBy(() -> echo.decodeResult(results.get(1)))
+                .hasMessageContaining("was applied");
     }
 
     @Test

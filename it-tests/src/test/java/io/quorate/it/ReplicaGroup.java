@@ -34,7 +34,11 @@ final class ReplicaGroup implements AutoCloseable {
         final List<String> commands = new ArrayList<>();
 
         Journal() {
-            super(Codec.STRING, Codec.STRING);
+            this(Codec.STRING);
+        }
+
+        Journal(Codec<String> commands) {
+            super(commands, Codec.STRING);
         }
 
         @Override

@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Codec;
 import io.quorate.api.CommandFailedException;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
+import io.quorate.api.ReadMode;
 import io.quorate.api.ReplicaBuilder;
 import io.quorate.api.SubmitLimits;
 import io.quorate.api.TypedReplica;
+import io.quorate.it.ReplicaGroup.Journal;
 import io.quorate.runtime.generation.EngineChange;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.generation.SwitchableEngineFactory;
@@ -225,6 +228,53 @@ class SubmitTest {
 
         group.start(1);
         assertThat(group.commandsAt(1)).containsExactly("a");
+    }
+
+    @Test
+    void aPeerWhoseStateWouldLoseItsSessionsPreventsTheFirstSubmit() throws Exception {
+        create(builder -> builder.limits(SubmitLimits.DEFAULT.withTimeout(Duration.ofSeconds(1))));
+        group.start(1, 2, 3);
+        join(group.replica(group.leader()).propose(Bytes.utf8("old"))).orElseThrow();
+        TransportRig.await("node 1 to apply", () -> group.journal(1).lastApplied() > 0);
+        group.stop(1);
+        group.start(1, group.journal(1));
+
+        assertThat(failureOf(group.at(1).submit("a")).error())
+                .isInstanceOf(ConsensusError.Invalid.class);
+        TransportRig.await(
+                "the refusal",
+                () ->
+                        failureOf(group.at(2).submit("b"))
+                                .getCause()
+                                .getMessage()
+                                .contains("the state of node 1"));
+    }
+
+    @Test
+    void bytesThatATypedStateCannotDecodeNeverReachTheLog() throws IOException {
+        create(builder -> builder);
+        group.start(1, new Journal(Codec.text(text -> "" + Long.parseLong(text))));
+
+        assertThat(failureOf(group.replica(1).submit(Bytes.utf8("add 1"))).error())
+                .isInstanceOf(ConsensusError.Invalid.class);
+        assertThat(join(group.replica(1).propose(Bytes.utf8("add 1"))))
+                .asString()
+                .contains("cannot decode");
+    }
+
+    @Test
+    void aStaleReadIsRefusedAtOnce() throws IOException {
+        create(builder -> builder.limits(SubmitLimits.DEFAULT.withTimeout(Duration.ofHours(1))));
+        group.start(1);
+
+        assertThat(
+                        failureOf(
+                                        group.replica(1)
+                                                .read(
+                                                        new ReadMode.Stale(Duration.ofMillis(100)),
+                                                        () -> 0))
+                                .error())
+                .isInstanceOf(ConsensusError.NotLeader.class);
     }
 
     @Test

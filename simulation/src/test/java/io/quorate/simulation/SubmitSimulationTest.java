@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -94,6 +95,20 @@ class SubmitSimulationTest {
                         "PeerClocks",
                         "OptionalLong.of(time.getAsLong())",
                         "OptionalLong.of(readings.ownMillis())"));
+    }
+
+    @Test
+    @EnabledIfSystemProperty(
+            named = "quorate.planted.worlds",
+            matches = ".+",
+            disabledReason = "needs hundreds of worlds; -Psoak runs it")
+    void aKeyThatExpiresByAClockThatIsBehindIsFound() throws Exception {
+        aPlantedMistakeIsFound(
+                new PlantedMistake(
+                        "a clock that is behind shortens the life of keys",
+                        "SessionCommand",
+                        "lifetimeMillis + millis",
+                        "lifetimeMillis"));
     }
 
     @ParameterizedTest

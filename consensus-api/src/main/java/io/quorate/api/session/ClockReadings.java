@@ -132,6 +132,15 @@ public final class ClockReadings {
         return OptionalLong.of(own - median(own));
     }
 
+    /** The present time of the clock that is furthest ahead, of all that are known. */
+    public long latestMillis() {
+        List<Long> others = sorted;
+        return Math.max(
+                        currentOffset(),
+                        others.isEmpty() ? Long.MIN_VALUE : others.get(others.size() - 1))
+                + monotonicMillis();
+    }
+
     private long median(long own) {
         List<Long> others = sorted;
         return ranked(others, own, others.size() / 2);

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 
 /** Adds sessions to a state on disk, which commits their rows together with its own data. */
 final class DurableSessions implements StateMachine {
@@ -20,11 +21,18 @@ final class DurableSessions implements StateMachine {
     private final DurableStateMachine state;
     private final SessionRows rows;
     private final Deduplicator deduplicator;
+    private final LongConsumer marker;
 
     /**
      * @param rows must track the changes of {@code deduplicator}
+     * @param marker sets the marker {@link PositionMarker#firstSession}
      */
-    DurableSessions(DurableStateMachine state, SessionRows rows, Deduplicator deduplicator) {
+    DurableSessions(
+            DurableStateMachine state,
+            SessionRows rows,
+            Deduplicator deduplicator,
+            LongConsumer marker) {
+        this.marker = marker;
         this.state = state;
         this.rows = rows;
         this.deduplicator = deduplicator;
@@ -60,9 +68,13 @@ final class DurableSessions implements StateMachine {
     @Override
     public void restore(long position, InputStream in) throws IOException {
         SnapshotWithRows snapshot = SnapshotWithRows.open(in);
-        state.restore(position, snapshot.state());
-        if (!snapshot.rows().isEmpty()) {
-            // The snapshot is from before the application became a DurableStateMachine.
+        if (snapshot.rows().isEmpty()) {
+            state.restore(position, snapshot.state());
+        } else {
+            // The snapshot is from before the application became a DurableStateMachine. The marker
+            // detects a crash that keeps the state but loses the rows.
+            marker.accept(position);
+            state.restore(position, snapshot.state());
             Map<Bytes, Optional<Bytes>> added = new HashMap<>();
             snapshot.rows().forEach((key, value) -> added.put(key, Optional.of(value)));
             state.commit(position, added);

@@ -10,18 +10,18 @@ import io.quorate.api.PeerLink;
 import io.quorate.api.session.ClockReadings;
 import io.quorate.api.session.GroupTime;
 import io.quorate.runtime.support.Fields;
-import java.io.DataInputStream;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
  * Exchanges clock readings with the members while commands are submitted, and estimates the group's
- * time from them. A member that has sent a reading also supports sessions. Thread-safe.
+ * time from them. A member that has sent a reading also understands session commands; the reading
+ * says whether its state can keep sessions. Thread-safe.
  */
 final class PeerClocks {
 
@@ -34,14 +34,24 @@ final class PeerClocks {
     private final SubmitLink link;
     private final ClockReadings readings;
     private final GroupTime time;
-    private final Set<NodeId> answered = ConcurrentHashMap.newKeySet();
+
+    /**
+     * This node and the peers that have answered, each with whether its state would lose sessions.
+     */
+    private final Map<NodeId, Boolean> lacksRows = new ConcurrentHashMap<>();
+
     private final Map<NodeId, Long> askedNanos = new ConcurrentHashMap<>();
 
     /**
      * @param applied returns the group's time in the applied state
      */
     PeerClocks(
-            EngineContext context, SubmitLink link, ClockReadings readings, LongSupplier applied) {
+            EngineContext context,
+            SubmitLink link,
+            ClockReadings readings,
+            LongSupplier applied,
+            boolean ownStateLacksRows) {
+        lacksRows.put(context.self(), ownStateLacksRows);
         this.context = context;
         this.link = link;
         this.readings = readings;
@@ -53,7 +63,7 @@ final class PeerClocks {
         for (Member member : members.members()) {
             NodeId peer = member.id();
             Long asked = askedNanos.get(peer);
-            long interval = answered.contains(peer) ? REFRESH_NANOS : RETRY_NANOS;
+            long interval = hasAnswered(peer) ? REFRESH_NANOS : RETRY_NANOS;
             if (!peer.equals(context.self()) && (asked == null || nowNanos - asked >= interval)) {
                 askedNanos.put(peer, nowNanos);
                 send(peer, SubmitLink.Kind.CLOCK_REQUEST);
@@ -62,16 +72,19 @@ final class PeerClocks {
     }
 
     private void send(NodeId peer, SubmitLink.Kind kind) {
-        link.send(
-                peer,
-                kind,
-                new SubmitLink.Item(
-                        0, 0, Fields.write(out -> out.writeLong(readings.ownMillis()))));
+        Bytes reading =
+                Fields.write(
+                        out -> {
+                            out.writeLong(readings.ownMillis());
+                            out.writeBoolean(lacksRows(context.self()));
+                        });
+        link.send(peer, kind, new SubmitLink.Item(0, 0, reading));
     }
 
     void onReading(NodeId peer, Bytes reading, boolean isRequest) {
-        readings.record(peer, Fields.read(reading, DataInputStream::readLong));
-        answered.add(peer);
+        ByteBuffer in = reading.asByteBuffer();
+        readings.record(peer, in.getLong());
+        lacksRows.put(peer, in.get() != 0);
         if (isRequest) {
             send(peer, SubmitLink.Kind.CLOCK);
         }
@@ -91,9 +104,25 @@ final class PeerClocks {
                 : OptionalLong.empty();
     }
 
-    /** Whether this node or the peer is known to support sessions. */
-    boolean supportsSessions(NodeId node) {
-        return node.equals(context.self()) || answered.contains(node);
+    /**
+     * How far the group's time may still jump ahead of a timestamp. Until all members have
+     * answered, the median may be a clock that is behind, and the latest clock may be the right
+     * one.
+     */
+    long possibleJumpMillis(Membership members, long timestamp) {
+        boolean areAllKnown =
+                members.members().stream().map(Member::id).allMatch(this::hasAnswered);
+        return areAllKnown ? 0 : Math.max(0, readings.latestMillis() - timestamp);
+    }
+
+    /** Whether a node is this one, or is known to understand session commands. */
+    boolean hasAnswered(NodeId node) {
+        return lacksRows.containsKey(node);
+    }
+
+    /** Whether a node has reported a state that survives restarts, but cannot store sessions. */
+    boolean lacksRows(NodeId node) {
+        return lacksRows.getOrDefault(node, false);
     }
 
     /** The peers that the transport is connected to. */

@@ -22,7 +22,12 @@ final class ReadRetries {
 
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
-    private record Read(ReadMode mode, long deadlineNanos, CompletableFuture<ReadResult> result) {}
+    private record Read(ReadMode mode, long deadlineNanos, CompletableFuture<ReadResult> result) {
+        /** A stale read asks for an answer now, or a refusal. */
+        boolean mayWait() {
+            return !(mode instanceof ReadMode.Stale);
+        }
+    }
 
     private final ConsensusEngine engine;
     private final Lanes lanes;
@@ -53,7 +58,8 @@ final class ReadRetries {
         engine.read(read.mode)
                 .thenAccept(
                         result -> {
-                            if (!(result instanceof ReadResult.Refused refused
+                            if (!(read.mayWait()
+                                    && result instanceof ReadResult.Refused refused
                                     && isTemporary(refused.error())
                                     && postpone(read))) {
                                 read.result.complete(result);

@@ -65,6 +65,8 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
         StateMachine state = context.stateMachine();
         SessionRows rows = new SessionRows(state instanceof DurableStateMachine);
         PositionMarker marker = PositionMarker.firstSession(context);
+        long applied = state.lastApplied();
+        this.lacksRows = applied > 0 && !(state instanceof DurableStateMachine);
         this.context = context;
         this.limits = limits;
         this.lanes = lanes;
@@ -76,10 +78,10 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
                         context,
                         link,
                         new ClockReadings(wallMillis, lanes::nanoTime),
-                        deduplicator::timeMillis);
+                        deduplicator::timeMillis,
+                        lacksRows);
         this.stateMachine = wrap(state, rows, deduplicator, marker::set);
-        long applied = state.lastApplied();
-        this.lacksRows = applied > 0 && !(state instanceof DurableStateMachine);
+
         if (applied > 0) {
             deduplicator.onPlainCommands();
         }
@@ -108,7 +110,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
     private static StateMachine wrap(
             StateMachine state, SessionRows rows, Deduplicator deduplicator, LongConsumer marker) {
         return state instanceof DurableStateMachine durable
-                ? new DurableSessions(durable, rows, deduplicator)
+                ? new DurableSessions(durable, rows, deduplicator, marker)
                 : new MemorySessions(state, deduplicator, marker);
     }
 
@@ -223,7 +225,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
 
     @Override
     public CompletionStage<ProposalResult> proposeBlank() {
-        return running().proposer.propose(new SessionCommand.Blank().encode());
+        return running().proposer.proposeBlank();
     }
 
     @Override

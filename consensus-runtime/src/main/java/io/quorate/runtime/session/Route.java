@@ -20,12 +20,14 @@ final class Route {
      *
      * @param leader the leader; this node if none is known, since its engine then says why
      * @param timestamp see {@link PeerClocks#timestamp}
+     * @param possibleJumpMillis see {@link PeerClocks#possibleJumpMillis}
      * @param failure why the engine has stopped
      */
     record View(
             long atNanos,
             NodeId leader,
             OptionalLong timestamp,
+            long possibleJumpMillis,
             Optional<ConsensusError> failure) {}
 
     private final NodeId self;
@@ -59,8 +61,12 @@ final class Route {
                 status.health() == EngineStatus.Health.CLOSED
                         ? Optional.of(new ConsensusError.Closed())
                         : status.failure();
-        View fresh =
-                new View(nowNanos, status.leader().orElse(self), clocks.timestamp(status), failure);
+        OptionalLong timestamp = clocks.timestamp(status);
+        long jump =
+                timestamp.isEmpty()
+                        ? 0
+                        : clocks.possibleJumpMillis(status.membership(), timestamp.getAsLong());
+        View fresh = new View(nowNanos, status.leader().orElse(self), timestamp, jump, failure);
         view = fresh;
         return fresh;
     }

@@ -83,7 +83,11 @@ sealed interface SessionCommand {
     }
 
     /** An idempotency key, with the {@link SubmitLimits} of the submitting replica. */
-    record Key(long lifetimeMillis, int keysMax, Bytes name) {}
+    record Key(long lifetimeMillis, int keysMax, Bytes name) {
+        Key extendedBy(long millis) {
+            return new Key(lifetimeMillis + millis, keysMax, name);
+        }
+    }
 
     /** Whether a command or a result begins with {@link #MARK}. */
     static boolean isMarked(Bytes bytes) {

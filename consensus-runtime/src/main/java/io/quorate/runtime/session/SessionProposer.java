@@ -3,13 +3,11 @@ package io.quorate.runtime.session;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
-import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.ProposalResult;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -45,11 +43,15 @@ final class SessionProposer {
 
     /** Proposes a command, and passes its encoded {@link Outcome} to the callback. */
     void relay(Bytes command, Consumer<Bytes> callback) {
-        propose(command).thenAccept(result -> callback.accept(outcomeOf(result)));
+        propose(command, true).thenAccept(result -> callback.accept(outcomeOf(result)));
     }
 
-    CompletionStage<ProposalResult> propose(Bytes command) {
-        if (isUpgraded()) {
+    CompletionStage<ProposalResult> proposeBlank() {
+        return propose(new SessionCommand.Blank().encode(), false);
+    }
+
+    private CompletionStage<ProposalResult> propose(Bytes command, boolean needsRows) {
+        if (isChecked(needsRows)) {
             return engine.propose(command);
         }
         // After the read, the local state shows whether the group has a history or sessions.
@@ -59,7 +61,7 @@ final class SessionProposer {
                             Optional<ConsensusError> obstacle =
                                     read instanceof ReadResult.Refused refused
                                             ? Optional.of(refused.error())
-                                            : upgradeObstacle().map(ConsensusError.Invalid::new);
+                                            : obstacle(needsRows).map(ConsensusError.Invalid::new);
                             return obstacle.isPresent()
                                     ? CompletableFuture.completedStage(
                                             new ProposalResult.Refused(obstacle.get()))
@@ -67,32 +69,41 @@ final class SessionProposer {
                         });
     }
 
-    /** Whether the group has decided a session command before. */
-    private boolean isUpgraded() {
-        return deduplicator.isInUse() || firstBlank.isSet();
+    /** Whether the group has decided such a command before. */
+    private boolean isChecked(boolean needsRows) {
+        return deduplicator.isInUse() || (!needsRows && firstBlank.isSet());
     }
 
-    /**
-     * Names a member that may lack sessions. In a group without history, a member that is down does
-     * not count: there is nothing to upgrade, and a majority must be able to begin without it.
-     */
-    private Optional<String> upgradeObstacle() {
-        if (isUpgraded()) {
+    private Optional<String> obstacle(boolean needsRows) {
+        if (isChecked(needsRows)) {
             return Optional.empty();
         }
         Membership members = engine.status().membership();
         clocks.poll(members, nanoTime.getAsLong());
-        List<NodeId> connected = clocks.connected();
         return members.members().stream()
-                .map(Member::id)
-                .filter(id -> !clocks.supportsSessions(id))
-                .filter(id -> deduplicator.hasPlainCommands() || connected.contains(id))
-                .findFirst()
-                .map(
-                        id ->
-                                "the group's first submit or election needs every member, and node "
-                                        + id
-                                        + " does not answer; start it with a version that supports them, or remove it");
+                .flatMap(member -> obstacleAt(member.id(), needsRows).stream())
+                .findFirst();
+    }
+
+    /**
+     * In a group without history, a member that is down is no obstacle: there is nothing to
+     * upgrade, and a majority must be able to begin without it.
+     */
+    private Optional<String> obstacleAt(NodeId id, boolean needsRows) {
+        if (needsRows && clocks.lacksRows(id)) {
+            return Optional.of(
+                    "the state of node "
+                            + id
+                            + " survives restarts, so submit needs it to be a DurableStateMachine");
+        }
+        if (!clocks.hasAnswered(id)
+                && (deduplicator.hasPlainCommands() || clocks.connected().contains(id))) {
+            return Optional.of(
+                    "the group's first submit or election needs every member, and node "
+                            + id
+                            + " does not answer; start it with a version that supports them, or remove it");
+        }
+        return Optional.empty();
     }
 
     private static Bytes outcomeOf(ProposalResult result) {

@@ -28,7 +28,7 @@ record Submission(
                     new ConsensusError.Invalid(
                             "the idempotency key '"
                                     + key.name().toUtf8()
-                                    + "' was used for another command; take a new key for each request"));
+                                    + "' was already used, and its first command has taken effect; a retry must have the same bytes"));
         } else {
             fail(new ConsensusError.Overloaded("the number of idempotency keys", key.keysMax()));
         }

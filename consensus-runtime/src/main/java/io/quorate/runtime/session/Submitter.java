@@ -135,7 +135,9 @@ final class Submitter {
     private void requestSession(Route.View view, List<Runnable> actions) {
         if (openRetry.isDue(view.leader(), view.atNanos())) {
             SessionCommand open =
-                    new SessionCommand.Open(view.timestamp().getAsLong(), sessionTimeoutMillis);
+                    new SessionCommand.Open(
+                            view.timestamp().getAsLong(),
+                            sessionTimeoutMillis + view.possibleJumpMillis());
             send(NO_SESSION, openRequest, open, openRetry, view, actions);
         }
     }
@@ -146,13 +148,14 @@ final class Submitter {
             Submission submission,
             Route.View view,
             List<Runnable> actions) {
+        SessionCommand.Key key = submission.key();
         SessionCommand call =
                 new SessionCommand.Call(
                         view.timestamp().orElse(0),
                         open.id(),
                         sequence,
                         open.acknowledged(),
-                        submission.key(),
+                        key == null ? null : key.extendedBy(view.possibleJumpMillis()),
                         submission.command());
         send(open.id(), sequence, call, submission.retry(), view, actions);
     }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the application's state machines did in one world. The first execution of a position is the
@@ -17,7 +18,10 @@ final class Executions {
     /** The request number of commands that were proposed, not submitted. */
     static final int PROPOSED = 0;
 
-    record Execution(long position, Bytes result, StateFields state) {}
+    /**
+     * @param state the state after the command; null within a batch
+     */
+    record Execution(long position, Bytes result, @Nullable StateFields state) {}
 
     private final Consumer<String> violations;
     private final Map<Long, Execution> byPosition = new HashMap<>();
@@ -32,6 +36,9 @@ final class Executions {
         Execution first = byPosition.putIfAbsent(execution.position, execution);
         if (first != null) {
             compare(first, execution);
+            if (first.state == null) {
+                byPosition.put(execution.position, execution);
+            }
         } else if (request != PROPOSED) {
             Execution earlier = byRequest.putIfAbsent(request, execution);
             if (earlier != null) {
@@ -48,7 +55,10 @@ final class Executions {
     }
 
     private void compare(Execution first, Execution later) {
-        Optional<String> difference = first.state.differenceTo(later.state);
+        Optional<String> difference =
+                first.state == null || later.state == null
+                        ? Optional.empty()
+                        : first.state.differenceTo(later.state);
         if (difference.isEmpty() && !first.result.equals(later.result)) {
             difference =
                     Optional.of("the result is " + later.result + " instead of " + first.result);

@@ -24,7 +24,7 @@ class Probe<S extends StateMachine> implements StateMachine {
     private final @Nullable SnapshotCheck<S> snapshots;
 
     /**
-     * @param snapshots checks a snapshot before each command; null for no such check
+     * @param snapshots checks a snapshot before each batch; null for no such check
      */
     private Probe(
             Subject<S> subject,
@@ -47,25 +47,30 @@ class Probe<S extends StateMachine> implements StateMachine {
 
     @Override
     public List<Bytes> apply(List<Decision> decisions) {
-        return decisions.stream().map(this::applyOne).toList();
+        List<Decision> own = decisions.stream().map(Probe::withoutNumber).toList();
+        List<Bytes> results =
+                snapshots == null || machine.lastApplied() == 0
+                        ? machine.apply(own)
+                        : snapshots.around(machine, () -> machine.apply(own));
+        for (int i = 0; i < decisions.size(); i++) {
+            report(decisions.get(i), results.get(i), i == decisions.size() - 1);
+        }
+        return results;
     }
 
-    final Bytes applyOne(Decision numbered) {
+    private static Decision withoutNumber(Decision numbered) {
         Bytes command = numbered.command();
-        List<Decision> decision =
-                List.of(
-                        new Decision(
-                                numbered.position(),
-                                numbered.epoch(),
-                                command.slice(Integer.BYTES, command.size())));
-        Bytes result =
-                snapshots == null || machine.lastApplied() == 0
-                        ? machine.apply(decision).get(0)
-                        : snapshots.around(machine, () -> machine.apply(decision).get(0));
+        return new Decision(
+                numbered.position(),
+                numbered.epoch(),
+                command.slice(Integer.BYTES, command.size()));
+    }
+
+    final void report(Decision numbered, Bytes result, boolean endsBatch) {
         executions.add(
-                command.asByteBuffer().getInt(),
-                new Executions.Execution(numbered.position(), result, subject.stateOf(machine)));
-        return result;
+                numbered.command().asByteBuffer().getInt(),
+                new Executions.Execution(
+                        numbered.position(), result, endsBatch ? subject.stateOf(machine) : null));
     }
 
     @Override
@@ -94,11 +99,13 @@ class Probe<S extends StateMachine> implements StateMachine {
     }
 
     /**
-     * Commits each command at once, to see its effect. Simulated crashes keep only whole batches.
+     * The reference commits each command at once, to see its effect. Replicas commit whole batches.
      */
     private static final class Durable<S extends StateMachine> extends Probe<S>
             implements DurableStateMachine {
         private final DurableStateMachine durable;
+        private final boolean isReference;
+        private Runnable afterCommit = () -> {};
 
         Durable(
                 Subject<S> subject,
@@ -108,16 +115,25 @@ class Probe<S extends StateMachine> implements StateMachine {
                 @Nullable SnapshotCheck<S> snapshots) {
             super(subject, machine, executions, snapshots);
             this.durable = durable;
+            this.isReference = snapshots != null;
         }
 
         @Override
         public Bytes execute(Decision decision) {
-            return applyOne(decision);
+            if (isReference) {
+                return apply(List.of(decision)).get(0);
+            }
+            Bytes result = durable.execute(withoutNumber(decision));
+            report(decision, result, false);
+            afterCommit = () -> report(decision, result, true);
+            return result;
         }
 
         @Override
         public void commit(long position, Map<Bytes, Optional<Bytes>> sessionRows) {
             durable.commit(position, sessionRows);
+            afterCommit.run();
+            afterCommit = () -> {};
         }
 
         @Override

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * One simulated world whose clients submit commands at all nodes. Get it from {@link
  * StateMachineCheck#world}, pass it to {@link Simulation#running}, and close it afterwards.
  *
- * <p>Depending on the seed, the third node's wall clock is days ahead, or all clocks jump ahead so
- * that the sessions expire.
+ * <p>Depending on the seed, the third node's wall clock is days ahead or behind, or all clocks jump
+ * ahead so that the sessions expire.
  */
 public final class SubmitWorld implements SimServer, AutoCloseable {
 
@@ -39,6 +39,7 @@ public final class SubmitWorld implements SimServer, AutoCloseable {
     private enum Clocks {
         RIGHT,
         THIRD_AHEAD,
+        THIRD_BEHIND,
         ALL_JUMP
     }
 
@@ -93,13 +94,15 @@ public final class SubmitWorld implements SimServer, AutoCloseable {
     }
 
     private long wallMillis(SimHost host) {
-        boolean isAhead =
+        boolean isThird = host.id().value() == 3;
+        long error =
                 switch (clocks) {
-                    case RIGHT -> false;
-                    case THIRD_AHEAD -> host.id().value() == 3;
-                    case ALL_JUMP -> host.worldMillis() >= JUMP_AT_MILLIS;
+                    case RIGHT -> 0;
+                    case THIRD_AHEAD -> isThird ? JUMP_MILLIS : 0;
+                    case THIRD_BEHIND -> isThird ? -JUMP_MILLIS : 0;
+                    case ALL_JUMP -> host.worldMillis() >= JUMP_AT_MILLIS ? JUMP_MILLIS : 0;
                 };
-        return START_MILLIS + host.worldMillis() + (isAhead ? JUMP_MILLIS : 0);
+        return START_MILLIS + host.worldMillis() + error;
     }
 
     @Override
