@@ -15,14 +15,19 @@ final class ManifestCheck {
 
     private static final Pattern CURRENT = Pattern.compile("MANIFEST-\\d+\n");
 
+    /** RocksDB may switch to a new manifest during one look. */
+    private static final int LOOKS = 2;
+
     private ManifestCheck() {}
 
     static void requirePresent(Path directory) throws IOException {
-        // RocksDB may switch to a new manifest during the first look.
-        if (!isPresent(directory) && !isPresent(directory)) {
-            throw new DamagedDatabaseException(
-                    directory, "has lost its manifest, or the file CURRENT that names it", null);
+        for (int look = 0; look < LOOKS; look++) {
+            if (isPresent(directory)) {
+                return;
+            }
         }
+        throw new DamagedDatabaseException(
+                directory, "has lost its manifest, or the file CURRENT that names it", null);
     }
 
     private static boolean isPresent(Path directory) throws IOException {

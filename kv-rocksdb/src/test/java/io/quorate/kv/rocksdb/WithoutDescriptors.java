@@ -52,12 +52,12 @@ final class WithoutDescriptors {
     }
 
     /** A class cannot be loaded without a descriptor. */
-    private static void loadClasses() throws IOException {
+    private static void loadClasses() throws IOException, ClassNotFoundException {
         for (ClassPath.ClassInfo type :
                 ClassPath.from(RocksKvStore.class.getClassLoader()).getAllClasses()) {
             if (type.getPackageName()
                     .matches("io\\.quorate\\.(api|api\\.support|kv|kv\\.rocksdb|kv\\.state)")) {
-                type.load();
+                Class.forName(type.getName(), false, RocksKvStore.class.getClassLoader());
             }
         }
     }
