@@ -51,7 +51,7 @@ public final class EventLog implements EngineListener {
     private static Level level(EngineEvent.Kind kind) {
         return switch (kind) {
             case FAILED -> Level.ERROR;
-            case SNAPSHOT_LACKS_SPACE, SNAPSHOT_FAILED -> Level.WARN;
+
             case DECIDED -> Level.DEBUG;
             default -> Level.INFO;
         };
