@@ -128,6 +128,27 @@ final class DamagedFilesTest {
                 && known.error() instanceof ConsensusError.Corrupt;
     }
 
+    /** As after a manifest that was cut short: older tables, and then the newest log. */
+    @Test
+    void aGapBeforeTheLastWriteIsDamage() throws IOException {
+        Path directory = scratch.resolve("original");
+        Path older = scratch.resolve("older");
+        for (int run = 0; run < 3; run++) {
+            try (KvStore store = Stores.open(directory, true)) {
+                Stores.apply(store, Stores.put(Stores.MAIN, "run " + run, "v"));
+            }
+            if (run == 0) {
+                Stores.copyTree(directory, older);
+            }
+        }
+        List<Path> logs = Stores.files(directory.resolve("db-1"), ".log");
+        Path newest = logs.get(logs.size() - 1);
+        Files.copy(newest, older.resolve("db-1").resolve(newest.getFileName()));
+        assertThatThrownBy(() -> Stores.open(older, true).close())
+                .matches(DamagedFilesTest::isDamage)
+                .hasMessageContaining("has lost writes before position 3");
+    }
+
     @Test
     void anUnfinishedDatabaseWhoseMarkerIsLostIsDamage() throws IOException {
         Path directory = filled(false);
