@@ -161,6 +161,14 @@ class LauncherTest {
     }
 
     @Test
+    void javaDoesNotCommentOnTheClassArchive() throws IOException, InterruptedException {
+        assertThat(optionsOf("sh", "25", "25"))
+                .contains("<-Xlog:all=error,cds*=off,aot*=off:stderr>");
+        // An older Java refuses to start with a tag that it does not know.
+        assertThat(optionsOf("sh", "21", "21")).contains("<-Xlog:all=error,cds*=off:stderr>");
+    }
+
+    @Test
     void clientsGetNativeAccessWhereJavaWouldWarn() throws IOException, InterruptedException {
         assertThat(optionsOf("sh", "25.0.3", "25.0.3")).contains("--enable-native-access");
         assertThat(optionsOf("sh", "21.0.10", "21.0.10")).doesNotContain("--enable-native-access");
