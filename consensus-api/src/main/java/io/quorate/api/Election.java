@@ -96,11 +96,12 @@ public final class Election implements AutoCloseable {
 
     /**
      * Resigns for good, and closes the replica if the election has created it. Waits up to {@value
-     * ElectionLoop#STOP_SECONDS_MAX} seconds for the callbacks and the hand-over; called from a
-     * callback, it returns at once, and the rest follows.
+     * ElectionLoop#STOP_SECONDS_MAX} seconds for the callbacks; called from a callback, it returns
+     * at once, and the rest follows.
      */
     @Override
     public void close() {
-        loop.stop(ownsReplica ? replica::close : () -> {});
+        // A replica hands over by itself when it closes.
+        loop.stop(ownsReplica ? replica::close : loop::handOver);
     }
 }

@@ -119,7 +119,6 @@ final class ElectionLoop {
                                     LOG.log(
                                             Level.ERROR,
                                             thread.getName() + " has ended: " + why.message()));
-            answerResignation(handOver());
         } finally {
             ended.complete(null);
             answerResignation(false);
@@ -216,7 +215,8 @@ final class ElectionLoop {
         }
     }
 
-    private boolean handOver() {
+    /** Blocks until another replica leads, or the attempt has failed. */
+    boolean handOver() {
         return engine.handOver()
                 .toCompletableFuture()
                 .copy()
