@@ -36,6 +36,13 @@ public final class GroupTime implements LongSupplier {
     }
 
     /**
+     * Forgets the earlier samples, after the group has agreed on a time that may be behind them.
+     */
+    public void restart() {
+        seen.set(applied.getAsLong() - readings.monotonicMillis());
+    }
+
+    /**
      * The group's time, advanced by the monotonic clock alone. Wall clocks count only if the group
      * has no time yet.
      */

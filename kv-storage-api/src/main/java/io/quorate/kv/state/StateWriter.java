@@ -38,7 +38,13 @@ final class StateWriter {
     private volatile KvStatistics statistics;
     private volatile int outdated;
     private volatile boolean upgraded;
-    private volatile TimeOffset timeOffset = TimeOffset.NONE;
+    private TimeOffset timeOffset = TimeOffset.NONE;
+
+    /**
+     * Published after the time of its command, so that readers never pair it with an earlier one.
+     */
+    private volatile TimeOffset publishedOffset = TimeOffset.NONE;
+
     private long committed;
     private long aborted;
 
@@ -77,6 +83,7 @@ final class StateWriter {
         sessions.load(view, meta.nowMillis());
         programs.load(view);
         setTimeOffset(StateRecords.timeOffset(view));
+        publishedOffset = timeOffset;
         Invariant.check(
                 meta.hasPrograms() == !programs.used().isEmpty(),
                 "the metadata of the state disagrees with its %d records of programs",
@@ -135,6 +142,7 @@ final class StateWriter {
         programs.publish(sessions.nowMillis());
         isInSync = true;
         publishStatistics();
+        publishedOffset = timeOffset;
     }
 
     private KvOutcome execute(long version, KvCommand command, Changes changes) {
@@ -298,7 +306,7 @@ final class StateWriter {
     }
 
     TimeOffset timeOffset() {
-        return timeOffset;
+        return publishedOffset;
     }
 
     boolean isUpgraded() {

@@ -51,6 +51,9 @@ public final class Clocks implements NodeService, StatusPart {
      */
     private volatile TimeOffset caughtUpWith = TimeOffset.NONE;
 
+    /** The offset under which the samples of the group's time were taken. */
+    private volatile TimeOffset sampledWith = TimeOffset.NONE;
+
     public Clocks(NodeId self, VersionedStore store, PeerDirectory peers, Scheduler scheduler) {
         this.self = self;
         this.store = store;
@@ -73,7 +76,7 @@ public final class Clocks implements NodeService, StatusPart {
     /** Samples the group's time, and adopts this node's clock unless it would move that time. */
     private void sample() {
         readings.adoptOwnClock(clusterMillis() + TOLERANCE_MILLIS);
-        TimeOffset offset = store.timeOffset();
+        TimeOffset offset = offset();
         if (readings.knowsOthers()
                 && store.timeMillis() > 0
                 && groupMillis(offset) - time.continued() <= TOLERANCE_MILLIS) {
@@ -81,8 +84,21 @@ public final class Clocks implements NodeService, StatusPart {
         }
     }
 
+    /**
+     * The applied offset. A new one comes with the leader's time, which replaces this node's
+     * estimate.
+     */
+    private TimeOffset offset() {
+        TimeOffset offset = store.timeOffset();
+        if (!offset.equals(sampledWith)) {
+            time.restart();
+            sampledWith = offset;
+        }
+        return offset;
+    }
+
     private long groupMillis() {
-        return groupMillis(store.timeOffset());
+        return groupMillis(offset());
     }
 
     /**
@@ -101,7 +117,7 @@ public final class Clocks implements NodeService, StatusPart {
 
     /** This node's estimate of the cluster's time: the group's time as Unix time. */
     public long clusterMillis() {
-        TimeOffset offset = store.timeOffset();
+        TimeOffset offset = offset();
         return groupMillis(offset) - offset.millis();
     }
 
@@ -121,7 +137,8 @@ public final class Clocks implements NodeService, StatusPart {
      * compared with a peer's.
      */
     public long comparedMillis() {
-        return isUncompared() ? time.continued() : groupMillis();
+        TimeOffset offset = offset();
+        return isUncompared() ? time.continued() : groupMillis(offset);
     }
 
     /**
@@ -138,6 +155,8 @@ public final class Clocks implements NodeService, StatusPart {
 
     /** Compares the cluster's time with the clocks as they are now. */
     TimeGap gap() {
+        // A correction must start from the clocks that timestamps use, or it would move the time.
+        readings.adoptOwnClock(clusterMillis() + TOLERANCE_MILLIS);
         long cluster = clusterMillis();
         long ahead = readings.beyondMajorityMillis(cluster);
         return new TimeGap(ahead, cluster - ahead, readings.ownMillis(), readings.count());

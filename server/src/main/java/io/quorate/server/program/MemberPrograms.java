@@ -68,6 +68,16 @@ public final class MemberPrograms {
         return members.stream().allMatch(member -> peers.features(member).isPresent());
     }
 
+    /**
+     * Whether calls may be limited. The first one needs all members running: one that is down may
+     * be downgraded.
+     */
+    boolean mayLimitCalls(List<NodeId> members) {
+        return allHave(LimitedCall.ID, members)
+                && (used.get().containsKey(LimitedCall.ID.name())
+                        || peers.allSupport(LimitedCall.ID, members));
+    }
+
     boolean allHave(ProgramId program, List<NodeId> members) {
         return members.stream().allMatch(member -> has(member, program));
     }
@@ -102,7 +112,7 @@ public final class MemberPrograms {
         return program == null
                 || !program.preventsDowngrade()
                 || (last != null && last.program().equals(version))
-                || allHave(LimitedCall.ID, members);
+                || mayLimitCalls(members);
     }
 
     /**

@@ -83,9 +83,7 @@ public final class ProgramCommands {
         if (program.isPresent() && !clocks.awaitsComparison()) {
             KvCommand.Run run = new KvCommand.Run(program.get(), call.arguments(), limits, ids);
             return CompletableFuture.completedFuture(
-                    members.allHave(LimitedCall.ID, ids)
-                            ? LimitedCall.of(run, changedBytesMax)
-                            : run);
+                    members.mayLimitCalls(ids) ? LimitedCall.of(run, changedBytesMax) : run);
         }
         boolean mayChange = program.isPresent() || !members.haveAllReported(ids);
         if (mayChange && scheduler.nanoTime() - startNanos < REPORT_TIMEOUT.toNanos()) {

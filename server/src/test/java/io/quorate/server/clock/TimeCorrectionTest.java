@@ -3,9 +3,11 @@ package io.quorate.server.clock;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.NodeId;
 import io.quorate.kv.KvCommand;
 import io.quorate.kv.KvLimits;
 import io.quorate.kv.KvOperation;
+import io.quorate.kv.PositionedCommand;
 import io.quorate.kv.SessionCall;
 import io.quorate.kv.program.TimeToLive;
 import io.quorate.kv.state.TimeOffset;
@@ -109,6 +111,30 @@ class TimeCorrectionTest {
         restart(0, 0);
 
         assertThat(timeLeft()).isEqualTo(HOUR);
+    }
+
+    @Test
+    void nodeThatKeptRunningTakesTheTimeOfACorrection() {
+        TestPeers.Peer peer = configs.start(2, START);
+        configs.start(1, START);
+        configs.start(3, START);
+        TimeOffset corrected = TimeOffset.NONE.changedTo(5 * MINUTE, 0);
+        apply(corrected, START + 5 * MINUTE);
+        Clocks running = new Clocks(NodeId.of(2), store, peer.directory(), peer.scheduler());
+        running.start();
+        configs.advance(6 * MINUTE);
+
+        // A restarted leader has taken the idle time for clocks that came back.
+        apply(corrected.changedTo(0, 0), START + 6 * MINUTE);
+
+        assertThat(running.commandMillis()).isEqualTo(START + 6 * MINUTE);
+    }
+
+    private void apply(TimeOffset offset, long timeMillis) {
+        KvCommand command =
+                new KvCommand(
+                        offset.command(KvLimits.DEFAULT, List.of()), Optional.empty(), timeMillis);
+        store.apply(List.of(new PositionedCommand(store.appliedPosition() + 1, command)));
     }
 
     @Test

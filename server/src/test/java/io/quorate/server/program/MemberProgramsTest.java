@@ -96,6 +96,9 @@ class MemberProgramsTest {
         members = new MemberPrograms(directory, Programs.of(new Second()), () -> used);
 
         directory.introduce(PEER, TestPeers.features(FIRST, SECOND, LimitedCall.ID));
+        assertThat(members.common("p", BOTH)).as("while the peer is down").contains(FIRST);
+        peers.start(2, 0, FIRST, SECOND, LimitedCall.ID);
+        peers.advance(1_000);
         assertThat(members.common("p", BOTH)).contains(SECOND);
         directory.introduce(PEER, TestPeers.features(FIRST, SECOND));
         assertThat(members.common("p", BOTH)).contains(FIRST);
