@@ -1,6 +1,7 @@
 package io.quorate.cli;
 
 import io.quorate.api.NodeId;
+import io.quorate.cli.backup.FolderRecovery;
 import io.quorate.cli.command.CommandRunner;
 import io.quorate.cli.command.ConfigFiles;
 import io.quorate.cli.command.ExitCode;
@@ -85,7 +86,8 @@ final class UpCommand extends JsonCommand {
     private LocalCluster withoutRemoved(LocalCluster cluster)
             throws IOException, InterruptedException {
         ClusterFolder folder = cluster.folder();
-        if (Files.exists(folder.recoveryBackup())) {
+        if (Files.exists(folder.recoveryBackup())
+                && new FolderRecovery(folder, notice -> {}).isCommitted()) {
             throw new UsageException(
                     "a recovery was cut short: repeat it: quorate cluster recover"
                             + option.again());

@@ -59,14 +59,16 @@ public final class FolderRecovery {
      * Stops all nodes, and recovers the cluster. The caller holds the folder's lock.
      *
      * @param newName the name to take, unless the recovery {@link #isCommitted}
+     * @param sources the nodes whose files are used; empty for all
      */
-    public Result run(ClusterId newName) throws IOException, InterruptedException {
+    public Result run(ClusterId newName, List<NodeId> sources)
+            throws IOException, InterruptedException {
         for (NodeId node : folder.started()) {
             folder.stop(node);
         }
         Path file = folder.recoveryBackup();
         if (!isCommitted()) {
-            commit(file, newName);
+            commit(file, newName, sources);
         }
         Backup backup = Backup.open(file, done -> {});
         BackupHeader header = backup.header();
@@ -85,10 +87,16 @@ public final class FolderRecovery {
         return new Result(kept, header, name());
     }
 
-    private void commit(Path file, ClusterId newName) throws IOException {
+    private void commit(Path file, ClusterId newName, List<NodeId> sources) throws IOException {
         // The nodes may have run since an earlier attempt.
         DurableFiles.delete(file);
-        Salvage salvage = Salvage.into(file, nodes(), notices);
+        Salvage salvage =
+                Salvage.into(
+                        file,
+                        nodes().stream()
+                                .filter(node -> sources.isEmpty() || sources.contains(node.self()))
+                                .toList(),
+                        notices);
         try {
             members.rename(newName, salvage.header().getEngine());
         } catch (IOException e) {

@@ -1,6 +1,7 @@
 package io.quorate.cli.cluster;
 
 import io.quorate.api.ClusterId;
+import io.quorate.api.NodeId;
 import io.quorate.api.ReadMode;
 import io.quorate.cli.backup.FolderRecovery;
 import io.quorate.cli.command.ConfigFiles;
@@ -10,7 +11,10 @@ import io.quorate.cli.command.UsageException;
 import io.quorate.cli.local.ClusterFolder;
 import io.quorate.cli.local.FolderMembers;
 import io.quorate.kv.client.KvClient;
+import io.quorate.server.config.Config;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -42,17 +46,28 @@ final class ClusterRecoverCommand extends ClusterCommand {
             description = "The new name (default: the old one with -r1, then -r2, and so on).")
     private @Nullable String name;
 
+    @Option(
+            names = "--node",
+            paramLabel = "N",
+            split = ",",
+            description = "Uses only the files of these members (default: all).")
+    private List<String> nodes = new ArrayList<>();
+
     @Mixin private LossConsent consent = new LossConsent();
 
     @Override
     public Integer call() throws IOException, InterruptedException {
         ClusterFolder folder = folder();
-        ConfigFiles.refuse(new FolderMembers(folder).config().mistakes());
+        Config config = new FolderMembers(folder).config();
+        ConfigFiles.refuse(config.mistakes());
+        List<NodeId> sources =
+                UsageException.ifInvalid(() -> nodes.stream().map(config.numbers()::node).toList());
+        sources.forEach(node -> ConfigFiles.nodeConfig(config, node));
         FolderRecovery recovery = new FolderRecovery(folder, err()::println);
         ClusterId newName = recovery.isCommitted() ? committedName(recovery) : ask(recovery);
         return folder.exclusively(
                 () -> {
-                    print(recovery.run(newName));
+                    print(recovery.run(newName, sources));
                     return ExitCode.DONE;
                 });
     }
@@ -85,6 +100,10 @@ final class ClusterRecoverCommand extends ClusterCommand {
     }
 
     private ClusterId committedName(FolderRecovery recovery) {
+        if (!nodes.isEmpty()) {
+            err().println(
+                            "warning: --node has no effect: the interrupted recovery has already saved its state");
+        }
         if (name != null && !name.equals(recovery.name().name())) {
             throw new UsageException(
                     "an interrupted recovery has chosen the name "

@@ -71,10 +71,10 @@ final class ClusterReplaceCommand extends MemberChangeCommand {
                         node,
                         "it stays a learner until you repeat this command",
                         () -> managed.ifPresent(nodes -> nodes.requireRunning(node)));
+        String done = isLost ? "was replaced" : "runs with its data";
         return staysLearner
-                ? new Result("was replaced, and is a learner", admin.members())
-                : new Result(
-                        "was replaced, and is a voter", admin.promote(node, OptionalLong.empty()));
+                ? new Result(done + ", and is a learner", admin.members())
+                : new Result(done + ", and is a voter", admin.promote(node, OptionalLong.empty()));
     }
 
     private static Predicate<ManagedNodes> isLearner(NodeId node) {
@@ -97,10 +97,11 @@ final class ClusterReplaceCommand extends MemberChangeCommand {
             KvAdmin admin, NodeId node, OptionalLong ifVersion, Optional<ManagedNodes> managed)
             throws IOException, InterruptedException {
         // A learner that runs may be fetching its snapshot, after an interrupted replacement.
-        if (managed.isPresent() && member(admin.members(), node).isVoter()) {
+        boolean stops = managed.isPresent() && member(admin.members(), node).isVoter();
+        admin.demote(node, ifVersion);
+        if (stops) {
             managed.get().stop(node);
         }
-        admin.demote(node, ifVersion);
         if (managed.isPresent()) {
             managed.get().startEmpty(node);
         } else {

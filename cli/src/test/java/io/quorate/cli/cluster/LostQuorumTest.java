@@ -8,10 +8,13 @@ import io.quorate.cli.Cli;
 import io.quorate.cli.backup.Salvage;
 import io.quorate.cli.local.FolderMembers;
 import io.quorate.cli.local.Folders;
+import io.quorate.server.config.NodeConfig;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -106,16 +109,81 @@ class LostQuorumTest {
     }
 
     @Test
+    void aDamagedSurvivorKeepsItsIntactWritesAgainstTheHistoryOfWipedNodes() throws IOException {
+        try (FolderCluster cluster = cluster()) {
+            cluster.ok("cluster", "transfer-leader", "1");
+            cluster.ok("kv", "put", "intact", "2");
+            cluster.ok("kv", "put", "damaged", "precious value");
+            cluster.ok("kv", "put", "later", "3");
+            cluster.kill(1, 2, 3);
+            Path data = cluster.config(1).dataDirectory();
+            Folders.remove(data.resolve("kv"));
+            damage(data.resolve(NodeConfig.CONSENSUS_FOLDER), "precious value");
+            writeAnotherHistory(cluster, 2, 3);
+
+            Cli recovered = cluster.ok("cluster", "recover", "--yes", "--timeout", "1");
+
+            assertThat(recovered.err()).contains("is damaged; it and all later ones are left out");
+            cluster.start(2, 3);
+            assertThat(cluster.ok("kv", "range", "a", "z").out())
+                    .contains("before", "intact")
+                    .doesNotContain("damaged", "later", "foreign");
+        }
+    }
+
+    @Test
+    void historiesThatDisownEachOtherNeedAChoice() throws IOException {
+        try (FolderCluster cluster = cluster()) {
+            cluster.kill(1, 2, 3);
+            Path data = cluster.config(1).dataDirectory();
+            Path realDisk = Files.move(data, directory.resolve("real-disk"));
+            writeAnotherHistory(cluster, 1, 2, 3);
+            cluster.wipe(1);
+            Files.move(realDisk, data);
+
+            assertThat(cluster.run("cluster", "recover", "--yes", "--timeout", "1").err())
+                    .contains("another history", "--node");
+
+            cluster.ok("cluster", "recover", "--yes", "--timeout", "1", "--node", "1");
+            cluster.start(2, 3);
+            assertThat(cluster.ok("kv", "range", "a", "z").out())
+                    .contains("before")
+                    .doesNotContain("foreign");
+        }
+    }
+
+    private static void writeAnotherHistory(FolderCluster cluster, int... nodes)
+            throws IOException {
+        cluster.wipe(2, 3);
+        cluster.start(nodes);
+        for (int i = 0; i < 5; i++) {
+            cluster.ok("kv", "put", "foreign", "2");
+        }
+        if (nodes.length == 3) {
+            cluster.awaitApplied();
+        }
+        cluster.kill(nodes);
+    }
+
+    private static void damage(Path folder, String text) throws IOException {
+        try (Stream<Path> files = Files.list(folder)) {
+            for (Path file : files.toList()) {
+                String contents = Files.readString(file, StandardCharsets.ISO_8859_1);
+                if (contents.contains(text)) {
+                    Files.writeString(
+                            file,
+                            contents.replace(text, "?".repeat(text.length())),
+                            StandardCharsets.ISO_8859_1);
+                }
+            }
+        }
+    }
+
+    @Test
     void anInterruptedRecoveryGoesOnAndIgnoresTheHistoryOfWipedNodes() throws IOException {
         try (FolderCluster cluster = cluster()) {
             cluster.kill(1, 2, 3);
-            cluster.wipe(2, 3);
-            cluster.start(2, 3);
-            for (int i = 0; i < 3; i++) {
-                cluster.ok("kv", "put", "foreign", "2");
-            }
-            cluster.kill(2, 3);
-
+            writeAnotherHistory(cluster, 2, 3);
             // The state after a crash that follows the renaming.
             Salvage.into(
                     cluster.folder().recoveryBackup(),

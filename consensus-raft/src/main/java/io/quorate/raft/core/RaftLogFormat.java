@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RaftLogFormat implements LogFormat {
 
+    private static final long BOOTS_PER_STORAGE_MAX = 1 << 20;
+
     /** Creates the format, which is stateless. */
     public RaftLogFormat() {}
 
@@ -47,8 +49,10 @@ public final class RaftLogFormat implements LogFormat {
     @Override
     public List<Bytes> startingAt(SnapshotInfo snapshot, long epoch) {
         long term = SnapshotHeader.decode(snapshot.header()).term();
+        // Above every boot count of the lost storage, whose read requests may still be answered.
+        long life = Math.multiplyExact(snapshot.position(), BOOTS_PER_STORAGE_MAX);
         return List.of(
-                Records.hardState(new HardState(Math.max(term, epoch), Optional.empty(), 1)),
+                Records.hardState(new HardState(Math.max(term, epoch), Optional.empty(), life)),
                 Records.beginning(snapshot.position(), term));
     }
 

@@ -10,14 +10,18 @@ import io.quorate.api.ReplicaLog;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore;
 import io.quorate.api.StateMachine;
+import io.quorate.api.StorageContext;
 import io.quorate.runtime.generation.GenerationMachine.Closing;
 import io.quorate.runtime.host.Incarnations;
+import io.quorate.runtime.storage.DamagedStorageView;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /**
@@ -47,17 +51,43 @@ public final class Survivors {
     private final TreeMap<Integer, Generation> generations = new TreeMap<>();
 
     /**
+     * Opens what is left of a damaged storage of the kind {@code wal}, without changing it.
+     *
+     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Corrupt} if too little
+     *     is left
+     */
+    public static StoredGroup openDamaged(StorageContext context, int group, Engines engines) {
+        DamagedStorageView view =
+                DamagedStorageView.open(
+                        context,
+                        (owner, notes) ->
+                                StoredEngines.read(owner, notes, group)
+                                        .formats(name -> engines.needed(name).logFormat()));
+        StoredEngines stored = StoredEngines.read(view.owner(), view::note, group);
+        return new StoredGroup(view, stored.first(), stored.byLog());
+    }
+
+    /**
      * Leaves out each storage that is not the one by which another of them knows its node: nodes
      * that were wiped together may have begun a history of their own.
      *
      * @param members the members that the group began with
+     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Invalid} if storages
+     *     disown each other
      */
     public Survivors(
             Map<NodeId, StoredGroup> found, int group, Membership members, Engines engines) {
         this.group = group;
         this.engines = engines;
         this.storages = new TreeMap<>(found);
-        storages.keySet().removeIf(node -> isDisowned(node, found));
+        storages.entrySet()
+                .removeIf(each -> isDisowned(each.getKey(), each.getValue(), found.values()));
+        found.forEach(
+                (node, own) -> {
+                    if (!storages.containsKey(node) && !isDisowned(node, own, storages.values())) {
+                        throw conflict(node, own, found);
+                    }
+                });
         for (StoredGroup stored : storages.values()) {
             GenerationChain.read(new GenerationStorage(stored.storage(), group))
                     .map(GenerationChain::all)
@@ -66,10 +96,25 @@ public final class Survivors {
         }
     }
 
-    private static boolean isDisowned(NodeId node, Map<NodeId, StoredGroup> found) {
-        StoredGroup own = found.get(node);
-        return own != null
-                && found.values().stream().anyMatch(witness -> isDisowned(node, own, witness));
+    private static RuntimeException conflict(
+            NodeId node, StoredGroup own, Map<NodeId, StoredGroup> found) {
+        List<NodeId> others =
+                found.entrySet().stream()
+                        .filter(witness -> isDisowned(node, own, witness.getValue()))
+                        .map(Map.Entry::getKey)
+                        .toList();
+        return new ConsensusError.Invalid(
+                        "node "
+                                + node
+                                + " holds another history than nodes "
+                                + others
+                                + "; name the nodes with the right data by --node")
+                .asException();
+    }
+
+    private static boolean isDisowned(
+            NodeId node, StoredGroup own, Collection<StoredGroup> witnesses) {
+        return witnesses.stream().anyMatch(witness -> isDisowned(node, own, witness));
     }
 
     private static boolean isDisowned(NodeId node, StoredGroup own, StoredGroup witness) {
@@ -115,24 +160,29 @@ public final class Survivors {
     /**
      * Applies the commands that the logs hold beyond the state.
      *
+     * @return the position of a command that is damaged in all logs; the state ends before it
      * @throws io.quorate.api.ConsensusException if all logs begin after the state
      */
-    public void replay(StateMachine state) {
+    public OptionalLong replay(StateMachine state) {
         for (Generation generation : generations.values()) {
             Map.Entry<Integer, Generation> next = generations.higherEntry(generation.number());
             if (next == null
                     || !GenerationMachine.containsHistory(state.lastApplied(), next.getValue())) {
-                replay(generation, state);
+                OptionalLong damaged = replay(generation, state);
+                if (damaged.isPresent()) {
+                    return damaged;
+                }
             }
         }
+        return OptionalLong.empty();
     }
 
-    private void replay(Generation generation, StateMachine state) {
+    private OptionalLong replay(Generation generation, StateMachine state) {
         EngineProvider engine = engines.needed(generation.engine());
         GenerationMachine machine =
                 new GenerationMachine(state, generation, IGNORED, state.lastApplied());
         long applied = machine.lastApplied();
-        SurvivingCommands commands = new SurvivingCommands(format(engine));
+        SurvivingCommands commands = new SurvivingCommands(format(engine), engine::describe);
         List<ReplicaLog> logs = new ArrayList<>();
         try {
             for (StoredGroup stored : storagesOf(generation)) {
@@ -148,9 +198,9 @@ public final class Survivors {
                 throw gapAfter(applied, generation);
             }
             if (!engine.capabilities().contains(Capability.OUT_OF_ORDER_DECISION)) {
-                commands.dropSuperseded();
+                commands.keepNewestLog();
             }
-            commands.forEachBatchAfter(applied, machine::apply);
+            return commands.forEachBatchAfter(applied, machine::apply);
         } finally {
             logs.forEach(ReplicaLog::close);
         }

@@ -6,6 +6,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.ClusterId;
 import io.quorate.api.LogFormat;
 import io.quorate.api.NodeId;
+import io.quorate.api.RecordSummary;
 import io.quorate.api.ReplicaLog;
 import io.quorate.api.Settings;
 import io.quorate.api.SnapshotInfo;
@@ -44,8 +45,15 @@ class SurvivingCommandsTest {
 
     @TempDir Path directory;
 
-    private final SurvivingCommands commands = new SurvivingCommands(new TextFormat());
+    private final SurvivingCommands commands =
+            new SurvivingCommands(new TextFormat(), SurvivingCommandsTest::summary);
     private final List<Storage> storages = new ArrayList<>();
+
+    private static RecordSummary summary(Bytes record) {
+        String[] parts = record.toUtf8().split(":", -1);
+        long position = Long.parseLong(parts[0]);
+        return new RecordSummary("entry", position, position, Long.parseLong(parts[1]));
+    }
 
     @AfterEach
     void closeStorages() {
@@ -91,7 +99,16 @@ class SurvivingCommandsTest {
     void anEngineThatDecidesInOrderHasOverwrittenTheTailOfAnEarlierLeader() {
         survivor("1:1:a", "2:1:stale", "3:1:stale");
         survivor("1:1:a", "2:2:b");
-        commands.dropSuperseded();
+        commands.keepNewestLog();
         assertThat(after(0)).containsExactly("a", "b");
+    }
+
+    @Test
+    void commandsOfAnOldEpochCountIfALaterLeaderHasBuiltOnThem() {
+        survivor("1:2:a", "2:2:b", "3:4:c");
+        survivor("1:3:stale");
+        commands.keepNewestLog();
+
+        assertThat(after(0)).containsExactly("a", "b", "c");
     }
 }

@@ -63,7 +63,8 @@ public record SalvagedState(
         Map<NodeId, StoredGroup> logs = new TreeMap<>();
         try {
             for (NodeConfig config : configs) {
-                openLog(config, warnings).ifPresent(log -> logs.put(config.self(), log));
+                openLog(config, configs.size() == 1, warnings)
+                        .ifPresent(log -> logs.put(config.self(), log));
             }
             NodeConfig first = configs.get(0);
             Survivors survivors =
@@ -86,7 +87,8 @@ public record SalvagedState(
         }
     }
 
-    private static Optional<StoredGroup> openLog(NodeConfig config, Consumer<String> warnings) {
+    private static Optional<StoredGroup> openLog(
+            NodeConfig config, boolean isAlone, Consumer<String> warnings) {
         if (!new NodeFolder(config.dataDirectory()).hasLog()) {
             return Optional.empty();
         }
@@ -100,7 +102,30 @@ public record SalvagedState(
             if (!(e.error() instanceof ConsensusError.Corrupt)) {
                 throw e;
             }
-            warnings.accept("the log of node " + config.self() + " is left out: " + e.getMessage());
+            warnings.accept("node " + config.self() + " has damaged files: " + e.getMessage());
+            return openDamagedLog(config, isAlone, warnings);
+        }
+    }
+
+    /** Without its log, a node cannot show whether the others have the same history. */
+    private static Optional<StoredGroup> openDamagedLog(
+            NodeConfig config, boolean isAlone, Consumer<String> warnings) {
+        try {
+            return Optional.of(
+                    Survivors.openDamaged(
+                            config.storageContext(config.engine()),
+                            Node.GROUP,
+                            Engines.onClassPath(config::engineSettings)));
+        } catch (ConsensusException e) {
+            String problem =
+                    "the log of node " + config.self() + " cannot be read: " + e.getMessage();
+            if (!isAlone) {
+                throw new IllegalStateException(
+                        problem
+                                + "; by --node, choose either the other nodes, or this node's store alone",
+                        e);
+            }
+            warnings.accept(problem);
             return Optional.empty();
         }
     }
@@ -125,7 +150,14 @@ public record SalvagedState(
             }
             survivors.restoreNewestSnapshot(state);
             long applied = state.lastApplied();
-            survivors.replay(state);
+            survivors
+                    .replay(state)
+                    .ifPresent(
+                            position ->
+                                    warnings.accept(
+                                            "the write at position "
+                                                    + position
+                                                    + " is damaged; it and all later ones are left out"));
             if (state.lastApplied() == 0) {
                 throw new IllegalStateException("no node on this machine has any data left");
             }
