@@ -1,7 +1,7 @@
 /**
- * Building blocks for cores of leader-based protocols: heartbeats, leases and priorities, as plain
- * arithmetic on ticks. The package uses no clock, thread or I/O. Each protocol defines its own
- * quorums.
+ * Building blocks for cores of leader-based protocols: heartbeats, elections, leases, priorities
+ * and the kept log, as plain arithmetic on ticks. The package uses no clock, thread or I/O. Each
+ * protocol defines its own quorums.
  */
 @NullMarked
 package io.quorate.runtime.core;
