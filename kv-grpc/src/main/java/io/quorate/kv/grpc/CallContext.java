@@ -57,7 +57,9 @@ final class CallContext implements ServerInterceptor {
                             .detail());
         }
         ServedConnection connection = call.getAttributes().get(ServedConnection.KEY);
-        if (connection == null || !(connection.admit() || isProbe(call.getMethodDescriptor()))) {
+        MethodDescriptor<Q, A> method = call.getMethodDescriptor();
+        boolean privileged = CallHeaders.isForwarded(headers) || GrpcMethods.isPrivileged(method);
+        if (connection == null || !(connection.admit(privileged) || isProbe(method))) {
             return refuse(call, Overload.CONNECTIONS.detail());
         }
         CallMemory memory = CallMemory.current();

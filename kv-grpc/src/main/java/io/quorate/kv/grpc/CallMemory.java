@@ -88,6 +88,9 @@ final class CallMemory extends ServerStreamTracer {
         if (counted == null || refused) {
             return;
         }
+        if (messageBytes == 0) {
+            counted.share.markProgress();
+        }
         receiving = true;
         messageBytes += bytes;
         boolean isShared = counted.type == MethodType.BIDI_STREAMING;

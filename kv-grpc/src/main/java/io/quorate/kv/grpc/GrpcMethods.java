@@ -4,9 +4,12 @@ import com.google.protobuf.Message;
 import io.grpc.MethodDescriptor;
 import io.grpc.protobuf.ProtoUtils;
 import io.quorate.kv.protocol.KvMethod;
+import io.quorate.kv.protocol.KvRole;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The gRPC method descriptor of each {@link KvMethod}. */
 final class GrpcMethods {
@@ -23,7 +26,21 @@ final class GrpcMethods {
                 .forEach(method -> DESCRIPTORS.put(method, create(ADMIN_SERVICE, method)));
     }
 
+    private static final Set<String> PRIVILEGED =
+            DESCRIPTORS.entrySet().stream()
+                    .filter(
+                            method ->
+                                    method.getKey().needs() == KvRole.ADMIN
+                                            || method.getKey().needs() == KvRole.NODE)
+                    .map(method -> method.getValue().getFullMethodName())
+                    .collect(Collectors.toUnmodifiableSet());
+
     private GrpcMethods() {}
+
+    /** Whether a method is for operators or other nodes. */
+    static boolean isPrivileged(MethodDescriptor<?, ?> method) {
+        return PRIVILEGED.contains(method.getFullMethodName());
+    }
 
     private static <Q extends Message, A extends Message> MethodDescriptor<Q, A> create(
             String service, KvMethod<Q, A> method) {

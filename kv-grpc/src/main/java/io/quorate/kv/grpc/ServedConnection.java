@@ -47,9 +47,9 @@ final class ServedConnection {
         return peer;
     }
 
-    /** Whether this connection's calls are served. */
-    boolean admit() {
-        return permit.admit();
+    /** Whether a call is served; one of another node or an operator is privileged. */
+    boolean admit(boolean privileged) {
+        return privileged ? permit.admitPrivileged() : permit.admit();
     }
 
     /**

@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
+import io.grpc.ClientInterceptors;
 import io.grpc.ConnectivityState;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
@@ -17,6 +18,7 @@ import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.health.v1.HealthGrpc;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
+import io.grpc.stub.MetadataUtils;
 import io.quorate.api.HostPort;
 import io.quorate.kv.protocol.BufferLimit;
 import io.quorate.kv.protocol.ClientBudget;
@@ -43,6 +45,7 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -442,6 +445,16 @@ class GrpcFrontEndTest {
                     GrpcMethods.of(KvMethod.STATUS),
                     CallOptions.DEFAULT,
                     StatusRequest.getDefaultInstance());
+            Metadata forwarded =
+                    CallHeaders.of(
+                            new KvSecurity(Optional.empty(), Optional.empty(), false, true),
+                            frontEnd.address());
+            ClientCalls.blockingUnaryCall(
+                    ClientInterceptors.intercept(
+                            surplus, MetadataUtils.newAttachHeadersInterceptor(forwarded)),
+                    GrpcMethods.of(KvMethod.WRITE),
+                    CallOptions.DEFAULT,
+                    WriteRequest.getDefaultInstance());
         } finally {
             for (Socket socket : silent) {
                 socket.close();

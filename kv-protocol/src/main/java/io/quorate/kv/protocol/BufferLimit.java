@@ -120,6 +120,11 @@ public final class BufferLimit {
             }
         }
 
+        /** Postpones the share's stall, because its client has begun another request. */
+        public void markProgress() {
+            progressNanos = nanoTime.getAsLong();
+        }
+
         /** Counts bytes if they fit. Otherwise counts a refusal, and returns false. */
         public boolean tryAdd(long bytes) {
             add(bytes);

@@ -1,6 +1,7 @@
 package io.quorate.kv.protocol;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +13,8 @@ import java.util.Set;
  *
  * <p>Each port has a reserve that the others cannot take, so clients that leak connections of one
  * protocol do not lock out the rest. Beyond the limit, a port keeps a few <i>surplus</i>
- * connections open, to tell their clients why they are refused.
+ * connections open, to tell their clients why they are refused. A few more are <i>privileged</i>:
+ * they serve other nodes and operators, who must not be locked out by clients.
  */
 public final class ConnectionLimit {
 
@@ -22,10 +24,14 @@ public final class ConnectionLimit {
     /** Above this number of surplus connections, each new one closes the oldest. */
     private static final int SURPLUS_KEPT = 16;
 
+    /** The most privileged connections of the node. */
+    public static final int PRIVILEGED_MAX = 16;
+
     private static final int RESERVE_DIVISOR = 16;
 
     private final int max;
     private final List<Port> ports = new ArrayList<>();
+    private final Set<Permit> privileged = new HashSet<>();
     private long refused;
 
     /** Creates a limit of {@code max} admitted connections. */
@@ -132,8 +138,23 @@ public final class ConnectionLimit {
                     admitted = true;
                     port.admitted++;
                     port.surplus.remove(this);
+                    privileged.remove(this);
                 }
                 return admitted;
+            }
+        }
+
+        /** Whether a call of another node or an operator is served, beyond the limit if need be. */
+        public boolean admitPrivileged() {
+            if (admit()) {
+                return true;
+            }
+            synchronized (ConnectionLimit.this) {
+                if (!released && privileged.size() < PRIVILEGED_MAX) {
+                    privileged.add(this);
+                    port.surplus.remove(this);
+                }
+                return privileged.contains(this);
             }
         }
 
@@ -150,6 +171,7 @@ public final class ConnectionLimit {
                 }
                 released = true;
                 port.surplus.remove(this);
+                privileged.remove(this);
             }
         }
     }

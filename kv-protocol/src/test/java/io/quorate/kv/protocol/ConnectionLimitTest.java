@@ -46,4 +46,21 @@ class ConnectionLimitTest {
         surplus.get(0).release();
         assertThat(accept(one, 2)).hasSize(1);
     }
+
+    @Test
+    void privilegedConnectionsExceedTheLimitAndAreNotDisplaced() {
+        accept(one, 30);
+        List<ConnectionLimit.Permit> nodes = new ArrayList<>();
+        for (int i = 0; i < ConnectionLimit.PRIVILEGED_MAX; i++) {
+            nodes.add(one.accept(() -> disconnected.add(-1)).orElseThrow());
+            assertThat(nodes.get(i).admitPrivileged()).isTrue();
+        }
+        ConnectionLimit.Permit late = accept(one, 100).get(20);
+
+        assertThat(disconnected).doesNotContain(-1);
+        assertThat(nodes.get(0).admit()).isFalse();
+        assertThat(late.admitPrivileged()).isFalse();
+        nodes.get(0).release();
+        assertThat(late.admitPrivileged()).isTrue();
+    }
 }

@@ -172,7 +172,9 @@ final class FrameDecoder extends ByteToMessageDecoder {
         int bytes = in.readableBytes();
         if (!memory.tryAdd(bytes - ownPartialBytes)) {
             if (bytes < HEADER_BYTES + HEAD_BYTES) {
-                throw new DecoderException("too many frames that are not complete");
+                // Too short to name its call in a refusal, and too short to matter.
+                closeAfter(context, frameTimeoutNanos);
+                return;
             }
             takeHead(context, in, in.getInt(in.readerIndex()), out);
             return;

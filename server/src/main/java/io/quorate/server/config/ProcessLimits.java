@@ -93,7 +93,10 @@ public record ProcessLimits(long heapBytes, long files, int cores) {
     private long connectionsByFiles() {
         return Math.max(
                 CONNECTIONS_MIN,
-                sockets() - httpConnections() - CLIENT_PORTS * ConnectionLimit.SURPLUS_MAX);
+                sockets()
+                        - httpConnections()
+                        - CLIENT_PORTS * ConnectionLimit.SURPLUS_MAX
+                        - ConnectionLimit.PRIVILEGED_MAX);
     }
 
     /** Creates the budget that the front ends of a node share. */
