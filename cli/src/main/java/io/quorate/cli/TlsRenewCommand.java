@@ -10,6 +10,7 @@ import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.JsonCommand;
 import io.quorate.cli.command.UsageException;
 import io.quorate.cli.local.ClusterFolder;
+import io.quorate.cli.local.FolderMembers;
 import io.quorate.cli.tls.Renewal;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.NodeConfigs;
@@ -20,6 +21,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -32,7 +34,8 @@ import picocli.CommandLine.Option;
             "Replaces the certificates of a cluster's folder, while its nodes run or not.",
             "The key of their authority was never stored, so a new authority replaces it in tls/ca.crt."
                     + " Clients with a copy of that file need the new one: use --prepare first, hand it out,"
-                    + " and then renew. Repeat the command if it was cut short."
+                    + " and then renew. Repeat the command if it was cut short.",
+            "Nodes on several machines need three runs, with a copy of the files after each: one with --prepare, a plain one, and one with --finish."
         },
         footer = {
             "  quorate tls renew",
@@ -60,6 +63,19 @@ final class TlsRenewCommand extends JsonCommand {
             description = "Only adds the new authority to tls/ca.crt. The next renewal uses it.")
     private boolean prepare;
 
+    @Option(
+            names = "--finish",
+            description =
+                    "Only removes the old authority from tls/ca.crt, once every machine has its new certificate.")
+    private boolean finish;
+
+    /** How far a run has taken the renewal. */
+    private enum State {
+        PREPARED,
+        INSTALLED,
+        RENEWED
+    }
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         ClusterFolder folder = option.folder();
@@ -68,6 +84,10 @@ final class TlsRenewCommand extends JsonCommand {
         }
         if (days != null && (days < 1 || days > DAYS_MAX)) {
             throw new UsageException("--days is not from 1 to " + DAYS_MAX);
+        }
+        if (prepare && finish) {
+            throw new UsageException(
+                    "--prepare and --finish are the first and the last step: give one");
         }
         LocalCluster cluster = LocalCluster.read(folder);
         return folder.exclusively(() -> renew(cluster, new Renewal(folder.path().resolve("tls"))));
@@ -87,34 +107,73 @@ final class TlsRenewCommand extends JsonCommand {
                             + renewal.notAfter()
                             + " are prepared already: leave out --days");
         }
+        boolean isLocal = new FolderMembers(cluster.folder()).areOnOneMachine();
+        requireEarlierSteps(renewal, isLocal);
         renewal.prepare(cluster.name(), Duration.ofDays(days == null ? DAYS : days));
         Instant notAfter = renewal.notAfter();
-        if (!prepare) {
-            awaitReload(cluster, "trust the new authority");
-            renewal.install();
-            awaitReload(cluster, "present their new certificates");
-            renewal.finish();
-        }
+        State state = advance(cluster, renewal, isLocal);
         Json result =
                 new Json()
                         .put("certificates", count)
                         .put("expires", notAfter.toString())
                         .put("authorities", renewal.authorities())
-                        .put("state", prepare ? "prepared" : "renewed");
+                        .put("state", word(state));
         report(
                 result,
                 () ->
                         print(
+                                state,
                                 renewal,
                                 Amount.of(count, "certificates") + ", valid until " + notAfter));
         return ExitCode.DONE;
     }
 
-    private void print(Renewal renewal, String certificates) {
-        out().println((prepare ? "prepared " : "renewed ") + certificates);
-        out().println("give " + renewal.authorities() + " to all who have a copy of it");
+    private void requireEarlierSteps(Renewal renewal, boolean isLocal) throws IOException {
+        if (!isLocal && !prepare && !renewal.isPrepared()) {
+            throw new UsageException(
+                    "the nodes are on several machines, which must trust the new authority first: run quorate tls renew --prepare"
+                            + option.again());
+        }
+        if (finish && !renewal.isInstalled()) {
+            throw new UsageException(
+                    "no new certificates are installed: run quorate tls renew" + option.again());
+        }
+    }
+
+    private State advance(LocalCluster cluster, Renewal renewal, boolean isLocal)
+            throws IOException, InterruptedException {
         if (prepare) {
-            printHint("then: quorate tls renew" + option.again());
+            return State.PREPARED;
+        }
+        if (!finish) {
+            awaitReload(cluster, "trust the new authority");
+            renewal.install();
+            if (!isLocal) {
+                return State.INSTALLED;
+            }
+        }
+        awaitReload(cluster, "present their new certificates");
+        renewal.finish();
+        return State.RENEWED;
+    }
+
+    private static String word(State state) {
+        return state.name().toLowerCase(Locale.ROOT);
+    }
+
+    private void print(State state, Renewal renewal, String certificates) {
+        out().println(word(state) + " " + certificates);
+        out().println(
+                        state == State.INSTALLED
+                                ? "copy each node's certificate and key to its machine"
+                                : "give "
+                                        + renewal.authorities()
+                                        + " to all who have a copy of it");
+        if (state != State.RENEWED) {
+            printHint(
+                    "then: quorate tls renew"
+                            + (state == State.INSTALLED ? " --finish" : "")
+                            + option.again());
         }
     }
 

@@ -13,10 +13,14 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -125,5 +129,46 @@ class TlsRenewCommandTest {
         assertThat(certificate(1).getSubjectAlternativeNames())
                 .containsExactlyElementsOf(old.getSubjectAlternativeNames());
         assertThat(tls.resolve("next")).doesNotExist();
+    }
+
+    @Test
+    void nodesOnSeveralMachinesKeepBothAuthoritiesUntilTheLastStep() {
+        Path spread = directory.resolve("spread");
+        assertThat(run("init", spread, "--secure", "--host", "a.invalid,b.invalid,c.invalid"))
+                .as(output)
+                .isZero();
+        tls = spread.resolve("tls");
+        X509Certificate old = certificate(1);
+
+        assertThat(run("tls", "renew", "--dir", spread)).isEqualTo(ExitCode.USAGE);
+        assertThat(output).contains("--prepare");
+        assertThat(run("tls", "renew", "--dir", spread, "--prepare")).as(output).isZero();
+        assertThat(run("tls", "renew", "--dir", spread, "--finish")).isEqualTo(ExitCode.USAGE);
+        assertThat(run("tls", "renew", "--dir", spread)).as(output).isZero();
+        assertThat(certificate(1)).isNotEqualTo(old);
+        assertThat(isTrusted(old)).isTrue();
+
+        assertThat(run("tls", "renew", "--dir", spread, "--finish")).as(output).isZero();
+        assertThat(isTrusted(old)).isFalse();
+        assertThat(isTrusted(certificate(1))).isTrue();
+    }
+
+    @Test
+    void preparedFilesThatHaveExpiredAreNotInstalled() throws IOException {
+        new Renewal(tls).prepare("c", Duration.ofMinutes(-1));
+
+        assertThat(run("tls", "renew", "--dir", folder)).as(output).isZero();
+
+        assertThat(certificate(1).getNotAfter().toInstant()).isAfter(Instant.now());
+    }
+
+    @Test
+    void newKeysKeepThePermissionsOfTheOldOnes() throws IOException {
+        Set<PosixFilePermission> forGroup = PosixFilePermissions.fromString("rw-r-----");
+        Files.setPosixFilePermissions(tls.resolve("1.key"), forGroup);
+
+        assertThat(run("tls", "renew", "--dir", folder)).as(output).isZero();
+
+        assertThat(Files.getPosixFilePermissions(tls.resolve("1.key"))).isEqualTo(forGroup);
     }
 }

@@ -58,11 +58,14 @@ public final class FolderMembers {
 
     /** Whether {@code quorate up} has started nodes here, and all members are on one machine. */
     public boolean isManaged() {
+        return Files.isDirectory(folder.logs()) && areOnOneMachine();
+    }
+
+    public boolean areOnOneMachine() {
         List<String> hosts =
                 config().members().stream().flatMap(member -> hosts(member).stream()).toList();
-        return Files.isDirectory(folder.logs())
-                && (hosts.stream().allMatch(HostPort::isLoopback)
-                        || hosts.stream().distinct().count() == 1);
+        return hosts.stream().allMatch(HostPort::isLoopback)
+                || hosts.stream().distinct().count() == 1;
     }
 
     private static List<String> hosts(MemberConfig member) {

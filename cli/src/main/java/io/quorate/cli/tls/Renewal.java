@@ -7,6 +7,8 @@ import io.quorate.server.config.CertificateRenewal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -49,15 +51,36 @@ public final class Renewal {
         return certificatesIn(folder).stream().filter(file -> isOwn(first(file))).toList();
     }
 
-    /** Whether an earlier renewal has created the new files already. */
-    public boolean isPrepared() {
-        return Files.isDirectory(next);
+    /**
+     * Whether an earlier renewal has created new files that are still valid, and fit every node.
+     */
+    public boolean isPrepared() throws IOException {
+        if (!Files.isDirectory(next) || !notAfter().isAfter(Instant.now())) {
+            return false;
+        }
+        for (Path file : renewable()) {
+            Path successor = next.resolve(file.getFileName());
+            if (!Files.exists(successor) || !hosts(first(successor)).equals(hosts(first(file)))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Whether {@link #install} has replaced every certificate. */
+    public boolean isInstalled() throws IOException {
+        return isPrepared()
+                && renewable().stream()
+                        .allMatch(
+                                file ->
+                                        first(file)
+                                                .equals(first(next.resolve(file.getFileName()))));
     }
 
     /** Creates the new files unless they exist, and adds their authority to the trusted ones. */
     public void prepare(String cluster, Duration validity) throws IOException {
         if (!isPrepared()) {
-            deleteDraft();
+            deleteNext();
             DurableFiles.createDirectories(draft);
             CertificateAuthority authority =
                     new CertificateAuthority(
@@ -70,7 +93,7 @@ public final class Renewal {
                         copy,
                         keyOf(copy),
                         names(old, GeneralName.uniformResourceIdentifier).get(0),
-                        names(old, GeneralName.dNSName, GeneralName.iPAddress));
+                        hosts(old));
             }
             DurableFiles.move(draft, next);
         }
@@ -86,14 +109,27 @@ public final class Renewal {
 
     /** Replaces the certificates and keys of the nodes. */
     public void install() throws IOException {
-        for (Path file : certificatesIn(next)) {
-            Path target = folder.resolve(file.getFileName());
-            Path key = next.resolve("key.tmp");
-            Files.deleteIfExists(key);
-            SecretFiles.write(key, Files.readString(keyOf(file)));
-            DurableFiles.move(key, keyOf(target));
-            DurableFiles.write(target, Files.readString(file));
+        for (Path target : renewable()) {
+            Path file = next.resolve(target.getFileName());
+            replace(keyOf(target), Files.readString(keyOf(file)));
+            replace(target, Files.readString(file));
         }
+    }
+
+    /** Replaces a file atomically. It keeps its owner and permissions, also under {@code sudo}. */
+    private void replace(Path target, String text) throws IOException {
+        Path copy = next.resolve("copy.tmp");
+        Files.deleteIfExists(copy);
+        SecretFiles.write(copy, text);
+        PosixFileAttributeView access =
+                Files.getFileAttributeView(copy, PosixFileAttributeView.class);
+        if (access != null && Files.exists(target)) {
+            PosixFileAttributes old = Files.readAttributes(target, PosixFileAttributes.class);
+            access.setOwner(old.owner());
+            access.setGroup(old.group());
+            access.setPermissions(old.permissions());
+        }
+        DurableFiles.move(copy, target);
     }
 
     /** Stops trusting the old authorities of Quorate. Those that an operator has added stay. */
@@ -109,9 +145,7 @@ public final class Renewal {
                                                                 own ->
                                                                         CertificateValidity.signs(
                                                                                 each, own))));
-        deleteDraft();
-        DurableFiles.move(next, draft);
-        deleteDraft();
+        deleteNext();
     }
 
     private void trust(Stream<X509Certificate> authorities) throws IOException {
@@ -119,7 +153,15 @@ public final class Renewal {
         for (X509Certificate authority : authorities.distinct().toList()) {
             text.append(CertificateAuthority.pem(authority));
         }
-        DurableFiles.write(authorities(), text.toString());
+        replace(authorities(), text.toString());
+    }
+
+    private void deleteNext() throws IOException {
+        deleteDraft();
+        if (Files.isDirectory(next)) {
+            DurableFiles.move(next, draft);
+            deleteDraft();
+        }
     }
 
     private void deleteDraft() throws IOException {
@@ -159,6 +201,10 @@ public final class Renewal {
 
     private static boolean isOwn(X509Certificate certificate) {
         return CertificateRenewal.isOwnIssuer(certificate.getIssuerX500Principal().getName());
+    }
+
+    private static List<String> hosts(X509Certificate certificate) throws IOException {
+        return names(certificate, GeneralName.dNSName, GeneralName.iPAddress);
     }
 
     private static List<String> names(X509Certificate certificate, Integer... types)

@@ -74,7 +74,12 @@ public final class Reloadable<T> implements Supplier<T> {
             return Outcome.UNCHANGED;
         }
         try {
-            value = next.apply(value);
+            T read = next.apply(value);
+            if (!state().equals(now)) {
+                // The files are being written, so the next reload reads them again.
+                return Outcome.UNCHANGED;
+            }
+            value = read;
             loaded = now;
             problem = Optional.empty();
             return Outcome.LOADED;

@@ -44,4 +44,28 @@ class ReloadableTest {
         assertThat(number.reload()).isEqualTo(Outcome.UNCHANGED);
         assertThat(number.problem()).isEmpty();
     }
+
+    @Test
+    void filesThatChangeWhileTheyAreReadAreReadAgain() throws IOException {
+        Path file = Files.writeString(directory.resolve("number"), "1");
+        Reloadable<Integer> number =
+                new Reloadable<>(
+                        List.of(file),
+                        () -> read(file),
+                        previous -> {
+                            int seen = read(file);
+                            try {
+                                Files.writeString(file, "25");
+                            } catch (IOException e) {
+                                throw new UncheckedIOException(e);
+                            }
+                            return seen;
+                        });
+        Files.writeString(file, "2");
+
+        assertThat(number.reload()).isEqualTo(Outcome.UNCHANGED);
+        assertThat(number.get()).isEqualTo(1);
+        assertThat(number.reload()).isEqualTo(Outcome.LOADED);
+        assertThat(number.get()).isEqualTo(25);
+    }
 }

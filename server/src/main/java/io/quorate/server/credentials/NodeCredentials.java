@@ -75,7 +75,7 @@ public final class NodeCredentials implements NodeService {
 
     @Override
     public void start() {
-        if (users.isPresent() || tls.isPresent()) {
+        if (users.isPresent() || tls.isPresent() || token.isPresent()) {
             scheduler.everyBlocking(PERIOD_MILLIS, this::reload);
         }
     }
