@@ -132,6 +132,12 @@ final class NativeDatabase {
                 db.close();
             }
             options.close();
+            if (String.valueOf(e.getMessage()).contains("Column families not opened")) {
+                // The manifest is readable now, so the listing has failed, which RocksDB does not
+                // report.
+                throw new IOException(
+                        "the families of " + directory + " cannot be listed; try again", e);
+            }
             throw create
                     ? RocksErrors.of(directory, "cannot be created", e)
                     : RocksErrors.ofStoredFiles(directory, "cannot be opened", e);

@@ -29,6 +29,10 @@ final class Reopening {
     private static final long MARGIN_BYTES = 8L << 20;
 
     private static final long TRIAL_BYTES_MAX = 1L << 30;
+
+    /** An opening creates several files, each of which needs an inode and a descriptor. */
+    private static final int TRIAL_FILES = 16;
+
     private static final int CHUNK_BYTES = 1 << 20;
 
     /** The time that RocksDB gets to resume by itself, once the disk has space. */
@@ -68,7 +72,7 @@ final class Reopening {
         if (now - trialNanos < 0) {
             return false;
         }
-        boolean fits = fits(Math.min(needed, TRIAL_BYTES_MAX));
+        boolean fits = fits(Math.min(needed, TRIAL_BYTES_MAX), TRIAL_FILES);
         trialNanos = fits ? now : now + PAUSE_FACTOR * (nanoTime.getAsLong() - now);
         return fits;
     }
@@ -78,24 +82,32 @@ final class Reopening {
         hasSeenSpace = false;
     }
 
-    /** Writes random bytes, which a compressing file system cannot store in less space. */
-    private boolean fits(long bytes) {
-        byte[] chunk = new byte[CHUNK_BYTES];
-        SplittableRandom random = new SplittableRandom(bytes);
+    /** Whether this many files can be open together, and the last of them takes the bytes. */
+    private boolean fits(long bytes, int files) {
         try (FileChannel out =
                 FileChannel.open(
-                        file,
+                        files == 1 ? file : file.resolveSibling(TRIAL_FILE + "-" + files),
                         StandardOpenOption.CREATE,
                         StandardOpenOption.WRITE,
                         StandardOpenOption.DELETE_ON_CLOSE)) {
-            while (out.position() < bytes) {
-                random.nextBytes(chunk);
-                out.write(ByteBuffer.wrap(chunk));
+            if (files > 1) {
+                return fits(bytes, files - 1);
             }
+            fill(out, bytes);
             return true;
         } catch (IOException e) {
             LOG.debug("{} bytes do not fit yet", bytes, e);
             return false;
+        }
+    }
+
+    /** Writes random bytes, which a compressing file system cannot store in less space. */
+    private static void fill(FileChannel out, long bytes) throws IOException {
+        byte[] chunk = new byte[CHUNK_BYTES];
+        SplittableRandom random = new SplittableRandom(bytes);
+        while (out.position() < bytes) {
+            random.nextBytes(chunk);
+            out.write(ByteBuffer.wrap(chunk));
         }
     }
 }

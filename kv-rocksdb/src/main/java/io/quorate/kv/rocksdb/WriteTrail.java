@@ -59,7 +59,9 @@ final class WriteTrail implements AutoCloseable {
                             + position
                             + ", and position "
                             + acknowledged
-                            + " was acknowledged",
+                            + " was acknowledged (to accept the loss, as in a copy of a running node, delete "
+                            + path
+                            + ")",
                     null);
         }
         List<Bytes> keys = keys(db);

@@ -79,8 +79,7 @@ public final class StoreFolder {
 
     /** Throws {@link ConsensusError.Corrupt} if the store was {@link #mark marked}, and is gone. */
     void requireNotLost() {
-        if (Files.exists(marker)
-                && entries(store).stream().allMatch(entry -> entry.endsWith(DirectoryLock.NAME))) {
+        if (Files.exists(marker) && !hasDatabase()) {
             throw new ConsensusError.Corrupt(
                             store.toString(),
                             0,
@@ -91,12 +90,15 @@ public final class StoreFolder {
         }
     }
 
+    /** A store keeps its database in a subfolder; a lock or a stray file is no store. */
+    private boolean hasDatabase() {
+        return entries(store).stream().anyMatch(Files::isDirectory);
+    }
+
     /** Records that the store exists, if it has files. */
     void mark() {
         try {
-            if (!Files.exists(marker)
-                    && entries(store).stream()
-                            .anyMatch(entry -> !entry.endsWith(DirectoryLock.NAME))) {
+            if (!Files.exists(marker) && hasDatabase()) {
                 DurableFiles.write(marker, "");
             }
         } catch (IOException e) {

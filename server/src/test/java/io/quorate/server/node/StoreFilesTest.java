@@ -173,6 +173,8 @@ class StoreFilesTest {
 
             delete(folder().resolve("kv"));
             assertNeedsOperator(nodes, "the store is missing");
+            Files.createFile(Files.createDirectories(folder().resolve("kv")).resolve(".keep"));
+            assertNeedsOperator(nodes, "the store is missing");
             Files.delete(folder().resolve("has-store"));
             put(nodes.start(1), "first");
         }
