@@ -151,7 +151,7 @@ final class PaxosSettings {
                 settings.size(APPLY_AHEAD),
                 settings.number(SNAPSHOT),
                 settings.number(KEPT),
-                settings.size(CatchUpLog.SETTING),
+                CatchUpLog.bytesMax(settings, Runtime.getRuntime().maxMemory()),
                 (int) settings.number(PRIORITY),
                 LeaseSettings.percent(settings));
     }

@@ -205,7 +205,7 @@ final class RaftSettings {
                         settings.size(CACHE_BYTES),
                         (int) settings.number(SNAPSHOT_ENTRIES),
                         (int) settings.number(KEPT_ENTRIES),
-                        settings.size(CatchUpLog.SETTING)));
+                        CatchUpLog.bytesMax(settings, Runtime.getRuntime().maxMemory())));
     }
 
     /** Rounded up, so that a longer duration is never fewer ticks. */

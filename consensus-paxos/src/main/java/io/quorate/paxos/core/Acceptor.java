@@ -451,8 +451,9 @@ final class Acceptor implements Records.Replay {
     }
 
     private void checkpoint(long decided, Effects<PaxosMessage> effects) {
-        checkpointDecided = decided;
-        append(Records.checkpoint(promised, trimmed, decided), effects);
+        // During a replay, the learner is still behind the last checkpoint.
+        checkpointDecided = Math.max(checkpointDecided, decided);
+        append(Records.checkpoint(promised, trimmed, checkpointDecided), effects);
         checkpointLsn = newestLsn;
         checkpointBytes = slots.decidedBytes();
     }

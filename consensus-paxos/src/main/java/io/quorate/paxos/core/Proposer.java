@@ -85,11 +85,15 @@ final class Proposer {
         return leadership.reachesQuorum(node.clock().now(), node.config().electionTicks() / 2);
     }
 
-    /** Whether this node lacks decided slots that no reachable peer has. */
+    /**
+     * Whether this node has worked off its backlog, and lacks decided slots that no reachable peer
+     * has.
+     */
     boolean isStuck() {
         long now = node.clock().now();
         int electionTicks = node.config().electionTicks();
         return node.learner().firstMissing() <= leadership.floor()
+                && node.learner().firstMissing() == node.learner().decided() + 1
                 && now % (4L * electionTicks) == 0
                 && !leadership.peers().isKnown(leadership.floor(), now, electionTicks);
     }

@@ -107,6 +107,11 @@ final class Follower implements Role {
         timeoutTicks = node.drawElectionTimeout();
     }
 
+    /** Draws the timeout again, and keeps the shorter one. */
+    void shortenTimeout() {
+        timeoutTicks = Math.min(timeoutTicks, node.drawElectionTimeout());
+    }
+
     /**
      * Leaves a pre-candidate the time to sync its vote, judging by this node's own disk. Otherwise
      * all nodes with slow disks would become candidates of the same term. Only the first one gets

@@ -191,7 +191,11 @@ public final class RaftCore implements ProtocolCore<RaftMessage> {
         if (!(message instanceof RaftMessage.InstallSnapshot install)) {
             return;
         }
-        receiver.onReceived(from, message, effects);
+        // The host repeats an offer even after its core has stepped down, so only the first one of
+        // a term counts as contact.
+        if (install.term() > node.term()) {
+            receiver.onReceived(from, message, effects);
+        }
         if (install.term() == node.term() && snapshot.position() > node.commitIndex()) {
             effects.acceptSnapshot();
         }

@@ -169,6 +169,10 @@ final class RaftNode {
         return eligibility.isAlone() ? 1 : electionTimeout.draw();
     }
 
+    void resetBackoff() {
+        electionTimeout.onLeader();
+    }
+
     /**
      * How many ticks a peer's sync is expected to take, judging by this node's last one. A stall
      * counts only up to its timeout.

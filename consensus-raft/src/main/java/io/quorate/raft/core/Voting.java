@@ -82,6 +82,14 @@ final class Voting {
                     node.commitIndex(),
                     "votes for node " + from + " in term " + terms.current());
         }
+        if (!node.log().isUpToDate(request.lastLogTerm(), request.lastLogIndex())
+                && request.term() == terms.current()
+                && node.role() instanceof Follower follower) {
+            // This node has the better log, so it must not back off behind a candidate that cannot
+            // win.
+            node.resetBackoff();
+            follower.shortenTimeout();
+        }
         check(
                 !granted || terms.hasVotedFor(from),
                 "node %d gets a vote in term %d that is recorded for another node",

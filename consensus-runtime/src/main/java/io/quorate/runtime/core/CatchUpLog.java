@@ -3,6 +3,7 @@ package io.quorate.runtime.core;
 import io.quorate.api.EngineEvent;
 import io.quorate.api.NodeId;
 import io.quorate.api.Setting;
+import io.quorate.api.Settings;
 import io.quorate.runtime.Effects;
 import java.util.Map;
 import java.util.TreeMap;
@@ -62,6 +63,15 @@ public final class CatchUpLog {
                 1L << 40,
                 "How much more of the log is kept for a peer that installs a snapshot, until it"
                         + " has caught up; a position counts at least 256 bytes.");
+    }
+
+    /**
+     * The value of the {@link #setting}. Its default shrinks with the heap, which holds the index
+     * of the kept log.
+     */
+    public static long bytesMax(Settings settings, long heapBytes) {
+        long bytes = settings.size(SETTING);
+        return bytes == BYTES_MAX ? Math.min(bytes, heapBytes / 2) : bytes;
     }
 
     /**

@@ -14,7 +14,9 @@ import io.quorate.server.thread.Scheduler;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,12 +32,20 @@ public final class DiskFullGuard implements NodeService, NodeInfoPart {
     /** A voter without a report of its disk counts as down after this long without a message. */
     private static final long DOWN_MILLIS = 3_000;
 
+    private static final int RETRY_ROUNDS = 10;
+
     private final ConsensusEngine engine;
     private final ReplicatedDatabase database;
     private final LocalDisk disk;
     private final PeerDirectory peers;
     private final Scheduler scheduler;
+
+    /** The voters that have not taken over, such as those with priority 0. */
+    private final Set<NodeId> unwilling = ConcurrentHashMap.newKeySet();
+
     private CompletableFuture<?> transfer = CompletableFuture.completedFuture(null);
+
+    private long roundsWithoutSuccessor;
 
     public DiskFullGuard(
             ConsensusEngine engine,
@@ -63,6 +73,7 @@ public final class DiskFullGuard implements NodeService, NodeInfoPart {
     private void decide() {
         EngineStatus status = engine.status();
         if (!status.leading()) {
+            unwilling.clear();
             database.refuseWrites(Optional.empty());
             return;
         }
@@ -74,6 +85,9 @@ public final class DiskFullGuard implements NodeService, NodeInfoPart {
                 DiskFullPolicy.of(
                         status.node(), voters, engine.quorum(), id -> matched(status, id));
         database.refuseWrites(policy.refusal());
+        if (policy.successor().isEmpty() && ++roundsWithoutSuccessor % RETRY_ROUNDS == 0) {
+            unwilling.clear();
+        }
         policy.successor()
                 .filter(next -> transfer.isDone())
                 .ifPresent(next -> transferTo(next, status.node()));
@@ -82,7 +96,9 @@ public final class DiskFullGuard implements NodeService, NodeInfoPart {
     private Disk diskOf(NodeId voter, EngineStatus status) {
         Optional<Boolean> isFull =
                 voter.equals(status.node()) ? Optional.of(disk.isFull()) : peers.isDiskFull(voter);
-        return isFull.map(full -> full ? Disk.FULL : Disk.HAS_SPACE)
+        // An unwilling voter counts as having space, but is no successor.
+        Disk withSpace = unwilling.contains(voter) ? Disk.UNKNOWN : Disk.HAS_SPACE;
+        return isFull.map(full -> full ? Disk.FULL : withSpace)
                 .orElse(isInContact(status, voter) ? Disk.UNKNOWN : Disk.DOWN);
     }
 
@@ -109,6 +125,7 @@ public final class DiskFullGuard implements NodeService, NodeInfoPart {
                         .whenComplete(
                                 (done, failure) -> {
                                     if (failure != null) {
+                                        unwilling.add(successor);
                                         LOG.warn(
                                                 "node {} could not let node {} lead: {}",
                                                 self,
