@@ -1,6 +1,7 @@
 package io.quorate.api;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
@@ -92,7 +93,12 @@ public interface ConsensusEngine extends AutoCloseable {
      * transfer failed. This replica can be closed in either case.
      */
     default CompletionStage<Boolean> handOver() {
-        return TransferBeforeClose.of(this);
+        return handOver(List.of());
+    }
+
+    /** As {@link #handOver()}, but skips the peers that {@code links} shows as disconnected. */
+    default CompletionStage<Boolean> handOver(List<PeerLink> links) {
+        return TransferBeforeClose.of(this, links);
     }
 
     /**

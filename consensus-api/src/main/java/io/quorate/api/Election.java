@@ -4,7 +4,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Elects one instance of an application, for work that only one may do.
@@ -32,6 +34,7 @@ public final class Election implements AutoCloseable {
     private final Replica replica;
     private final ElectionLoop loop;
     private final boolean ownsReplica;
+    private final AtomicBoolean isClosed = new AtomicBoolean();
 
     Election(Replica replica, ElectionLoop loop, boolean ownsReplica) {
         this.replica = replica;
@@ -78,8 +81,8 @@ public final class Election implements AutoCloseable {
 
     /**
      * Runs {@code onDeposed}, and then hands leadership to another instance. This one may be
-     * elected again, with a new token: at once if no other can take over, or if it has the highest
-     * priority.
+     * elected again, with a new token: at once if no other can take over. A higher priority counts
+     * again after 600 election timeouts, or after a restart.
      *
      * @return completes with whether another instance took over; false if this one did not lead. It
      *     completes only after the running callback has returned, so a callback must not wait for
@@ -87,6 +90,22 @@ public final class Election implements AutoCloseable {
      */
     public CompletionStage<Boolean> resign() {
         return loop.resign();
+    }
+
+    /**
+     * Completes when this instance no longer takes part: normally after {@link #close}, and with a
+     * {@link ConsensusException} if its replica has failed. Only a restart helps then.
+     */
+    public CompletionStage<Void> ended() {
+        return loop.ended()
+                .thenCompose(
+                        done ->
+                                replica.failure()
+                                        .map(
+                                                why ->
+                                                        CompletableFuture.<Void>failedStage(
+                                                                why.asException()))
+                                        .orElseGet(() -> CompletableFuture.completedStage(null)));
     }
 
     /** The replica, for its status, its metrics and its members. */
@@ -102,6 +121,12 @@ public final class Election implements AutoCloseable {
     @Override
     public void close() {
         // A replica hands over by itself when it closes.
-        loop.stop(ownsReplica ? replica::close : loop::handOver);
+        loop.stop(ownsReplica ? replica::close : this::handOverOnce);
+    }
+
+    private void handOverOnce() {
+        if (!isClosed.getAndSet(true)) {
+            loop.handOver();
+        }
     }
 }

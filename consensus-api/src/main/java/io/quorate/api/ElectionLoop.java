@@ -31,6 +31,8 @@ final class ElectionLoop {
     private static final long HAND_OVER_MILLIS_MAX = 3_000;
     private static final int REFUSALS_PER_WARNING = 100;
 
+    private static final int REFUSALS_BEFORE_WARNING = 10;
+
     private record Grant(long epoch, long token) {}
 
     private final Replica replica;
@@ -64,6 +66,10 @@ final class ElectionLoop {
         engine.addListener(event -> wakeUp());
         thread.setDaemon(false);
         thread.start();
+    }
+
+    CompletionStage<Void> ended() {
+        return ended.minimalCompletionStage();
     }
 
     OptionalLong token() {
@@ -170,7 +176,7 @@ final class ElectionLoop {
             return Optional.of(new Grant(epoch, decided.position()));
         }
         if (outcome.getNow(null) instanceof ProposalResult.Refused refused
-                && ++refusals % REFUSALS_PER_WARNING == 0) {
+                && ++refusals % REFUSALS_PER_WARNING == REFUSALS_BEFORE_WARNING) {
             LOG.log(
                     Level.WARNING,
                     thread.getName() + " leads, but gets no token: " + refused.error().message());

@@ -15,11 +15,11 @@ final class TransferBeforeClose {
 
     private TransferBeforeClose() {}
 
-    static CompletionStage<Boolean> of(ConsensusEngine engine) {
+    static CompletionStage<Boolean> of(ConsensusEngine engine, List<PeerLink> links) {
         EngineStatus status = engine.status();
         boolean can = engine.capabilities().contains(Capability.LEADERSHIP_TRANSFER);
         return can && status.leading()
-                ? toFirst(successors(status), engine::transferLeadership)
+                ? toFirst(connected(successors(status), links), engine::transferLeadership)
                 : CompletableFuture.completedStage(false);
     }
 
@@ -40,6 +40,19 @@ final class TransferBeforeClose {
                                                 successors.subList(1, successors.size()), transfer)
                                         : CompletableFuture.completedStage(failure == null))
                 .thenCompose(Function.identity());
+    }
+
+    /** A peer that has just closed is not silent yet, but its connection is gone. */
+    private static List<NodeId> connected(List<NodeId> peers, List<PeerLink> links) {
+        return peers.stream()
+                .filter(
+                        peer ->
+                                links.stream()
+                                        .noneMatch(
+                                                link ->
+                                                        link.peer().equals(peer)
+                                                                && !link.connected()))
+                .toList();
     }
 
     private static boolean isInvalid(Throwable failure) {

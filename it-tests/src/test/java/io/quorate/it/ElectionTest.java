@@ -145,6 +145,40 @@ class ElectionTest {
     }
 
     @Test
+    void aReplicaThatHasCaughtUpByASnapshotIsElectedWithoutTheOldLeader() throws Exception {
+        voters(3);
+        Replica first = startBeside(1, "100");
+        Replica second = startBeside(2, "0");
+        expectElected();
+        first.propose(Codec.LONG.encode(0L)).toCompletableFuture().join();
+        for (Replica replica : List.of(first, second)) {
+            replica.read(() -> 0)
+                    .thenCompose(read -> replica.engine().snapshot())
+                    .toCompletableFuture()
+                    .join();
+        }
+        Replica late = startBeside(3, "100");
+        await(() -> late.engine().status().snapshotPosition() > 0);
+
+        elections.remove(NodeId.of(1)).close();
+        first.close();
+
+        await(() -> elections.get(NodeId.of(3)).token().isPresent());
+    }
+
+    private Replica startBeside(int id, String priority) {
+        NodeId self = NodeId.of(id);
+        Replica replica =
+                Replica.builder(self, members, folder.resolve("node-" + self), new Count())
+                        .engine("raft", Map.of("kept_entries", "0", "priority", priority))
+                        .transport("thrift")
+                        .start();
+        given.add(replica);
+        start(self, recording(self, Election.builder(replica)));
+        return replica;
+    }
+
+    @Test
     void aCallbackCanCloseItsElection() throws Exception {
         NodeId self = voters(1).get(0).id();
         CompletableFuture<Election> started = new CompletableFuture<>();
@@ -155,6 +189,7 @@ class ElectionTest {
                                 .onElected(token -> started.join().close())));
         expectElected();
         expectDeposed(self);
+        started.join().ended().toCompletableFuture().join();
         await(
                 () ->
                         started.join().replica().engine().status().health()

@@ -2,6 +2,7 @@ package io.quorate.spring;
 
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
+import io.quorate.api.Election;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaBuilder;
 import io.quorate.api.StateMachine;
@@ -9,17 +10,21 @@ import io.quorate.api.TypedReplica;
 import io.quorate.api.TypedStateMachine;
 import java.util.Optional;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.LazyInitializationExcludeFilter;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
@@ -68,6 +73,26 @@ public class QuorateAutoConfiguration {
     @ConditionalOnMissingBean(TypedReplica.class)
     <C, R> TypedReplica<C, R> quorateTypedReplica(Replica replica, TypedStateMachine<C, R> state) {
         return replica.typed(state);
+    }
+
+    /** An election takes part although no bean uses it. */
+    @Bean
+    static LazyInitializationExcludeFilter quorateEagerElections() {
+        return LazyInitializationExcludeFilter.forBeanTypes(Election.class);
+    }
+
+    /**
+     * Hands over as the shutdown begins, since the web server may take long to finish its requests.
+     */
+    @Bean
+    ApplicationListener<ContextClosedEvent> quorateElectionCloser(ApplicationContext context) {
+        return event -> {
+            if (event.getApplicationContext().equals(context)) {
+                context.getBeansOfType(Election.class, false, false)
+                        .values()
+                        .forEach(Election::close);
+            }
+        };
     }
 
     @Bean

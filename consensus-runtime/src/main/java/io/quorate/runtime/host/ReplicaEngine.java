@@ -239,6 +239,11 @@ public final class ReplicaEngine<M> implements ConsensusEngine {
     }
 
     @Override
+    public CompletionStage<Boolean> handOver() {
+        return handOver(context.transport().links());
+    }
+
+    @Override
     public void campaign() {
         CoreLoop<M> running = loop;
         if (running != null) {

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
@@ -40,6 +41,10 @@ final class PeerClocks {
      */
     private final Map<NodeId, Boolean> lacksRows = new ConcurrentHashMap<>();
 
+    private final BooleanSupplier hasAppliedBlank;
+
+    private volatile boolean hasPeerSeenBlank;
+
     private final Map<NodeId, Long> askedNanos = new ConcurrentHashMap<>();
 
     /**
@@ -50,7 +55,9 @@ final class PeerClocks {
             SubmitLink link,
             ClockReadings readings,
             LongSupplier applied,
-            boolean ownStateLacksRows) {
+            boolean ownStateLacksRows,
+            BooleanSupplier hasAppliedBlank) {
+        this.hasAppliedBlank = hasAppliedBlank;
         lacksRows.put(context.self(), ownStateLacksRows);
         this.context = context;
         this.link = link;
@@ -77,6 +84,7 @@ final class PeerClocks {
                         out -> {
                             out.writeLong(readings.ownMillis());
                             out.writeBoolean(lacksRows(context.self()));
+                            out.writeBoolean(wasBlankDecided());
                         });
         link.send(peer, kind, new SubmitLink.Item(0, 0, reading));
     }
@@ -85,6 +93,9 @@ final class PeerClocks {
         ByteBuffer in = reading.asByteBuffer();
         readings.record(peer, in.getLong());
         lacksRows.put(peer, in.get() != 0);
+        if (in.get() != 0) {
+            hasPeerSeenBlank = true;
+        }
         if (isRequest) {
             send(peer, SubmitLink.Kind.CLOCK);
         }
@@ -113,6 +124,14 @@ final class PeerClocks {
         boolean areAllKnown =
                 members.members().stream().map(Member::id).allMatch(this::hasAnswered);
         return areAllKnown ? 0 : Math.max(0, readings.latestMillis() - timestamp);
+    }
+
+    /**
+     * Whether the group has decided a blank command. A replica that has caught up by a snapshot
+     * learns it from its peers.
+     */
+    boolean wasBlankDecided() {
+        return hasPeerSeenBlank || hasAppliedBlank.getAsBoolean();
     }
 
     /** Whether a node is this one, or is known to understand session commands. */

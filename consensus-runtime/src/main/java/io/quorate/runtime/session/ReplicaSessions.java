@@ -40,7 +40,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
     private final SubmitLimits limits;
     private final Lanes lanes;
     private final SubmitLink link;
-    private final PositionMarker firstBlank;
+
     private final Deduplicator deduplicator;
     private final PeerClocks clocks;
     private final StateMachine stateMachine;
@@ -71,7 +71,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
         this.limits = limits;
         this.lanes = lanes;
         this.link = new SubmitLink(context);
-        this.firstBlank = PositionMarker.firstBlank(context);
+        PositionMarker firstBlank = PositionMarker.firstBlank(context);
         this.deduplicator = new Deduplicator(rows, this::onApplied, firstBlank::set);
         this.clocks =
                 new PeerClocks(
@@ -79,7 +79,8 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
                         link,
                         new ClockReadings(wallMillis, lanes::nanoTime),
                         deduplicator::timeMillis,
-                        lacksRows);
+                        lacksRows,
+                        firstBlank::isSet);
         this.stateMachine = wrap(state, rows, deduplicator, marker::set);
 
         if (applied > 0) {
@@ -122,7 +123,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
     @Override
     public void start(ConsensusEngine engine) {
         SessionProposer proposer =
-                new SessionProposer(engine, deduplicator, firstBlank, clocks, lanes::nanoTime);
+                new SessionProposer(engine, deduplicator, clocks, lanes::nanoTime);
         Route route = new Route(context.self(), engine, link, clocks, proposer);
 
         running =

@@ -24,17 +24,16 @@ final class SessionProposer {
 
     private final ConsensusEngine engine;
     private final Deduplicator deduplicator;
-    private final PositionMarker firstBlank;
+
     private final PeerClocks clocks;
     private final LongSupplier nanoTime;
 
     SessionProposer(
             ConsensusEngine engine,
             Deduplicator deduplicator,
-            PositionMarker firstBlank,
             PeerClocks clocks,
             LongSupplier nanoTime) {
-        this.firstBlank = firstBlank;
+
         this.engine = engine;
         this.deduplicator = deduplicator;
         this.clocks = clocks;
@@ -71,7 +70,7 @@ final class SessionProposer {
 
     /** Whether the group has decided such a command before. */
     private boolean isChecked(boolean needsRows) {
-        return deduplicator.isInUse() || (!needsRows && firstBlank.isSet());
+        return deduplicator.isInUse() || (!needsRows && clocks.wasBlankDecided());
     }
 
     private Optional<String> obstacle(boolean needsRows) {
