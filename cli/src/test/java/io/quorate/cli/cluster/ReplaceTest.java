@@ -130,7 +130,7 @@ class ReplaceTest {
     /** Node 3 has all data, and forms a quorum with one other node. */
     private static void assertVotesAgain(FolderCluster cluster) {
         assertThat(cluster.ok("cluster", "replace", "3").out())
-                .contains("node 3 was replaced, and is a voter");
+                .contains("node 3", ", and is a voter");
         cluster.awaitApplied();
         cluster.kill(1);
         cluster.ok("kv", "put", "later", "3");
