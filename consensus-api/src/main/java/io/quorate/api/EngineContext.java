@@ -1,5 +1,7 @@
 package io.quorate.api;
 
+import java.util.Optional;
+
 /**
  * Everything that an engine is given. The engine does not close the transport, the storage or the
  * state machine.
@@ -16,6 +18,7 @@ package io.quorate.api;
  * @param limits the limits for commands and pending requests
  * @param settings the provider's own settings
  * @param seed the seed of its random numbers (election timeouts); differs between nodes
+ * @param host the node that it shares with other groups; empty for a replica on its own
  */
 public record EngineContext(
         ClusterId cluster,
@@ -28,12 +31,58 @@ public record EngineContext(
         StateMachine stateMachine,
         EngineLimits limits,
         Settings settings,
-        long seed) {
+        long seed,
+        Optional<EngineHost> host) {
 
     public EngineContext {
         if (group < 0 || generation < 0) {
             throw new IllegalArgumentException(
                     "group " + group + " and generation " + generation + " must not be negative");
         }
+    }
+
+    /** The context of a replica that has its node to itself. */
+    public EngineContext(
+            ClusterId cluster,
+            int group,
+            int generation,
+            NodeId self,
+            Membership initialMembers,
+            Transport transport,
+            Storage storage,
+            StateMachine stateMachine,
+            EngineLimits limits,
+            Settings settings,
+            long seed) {
+        this(
+                cluster,
+                group,
+                generation,
+                self,
+                initialMembers,
+                transport,
+                storage,
+                stateMachine,
+                limits,
+                settings,
+                seed,
+                Optional.empty());
+    }
+
+    /** A copy with another state machine. */
+    public EngineContext withStateMachine(StateMachine other) {
+        return new EngineContext(
+                cluster,
+                group,
+                generation,
+                self,
+                initialMembers,
+                transport,
+                storage,
+                other,
+                limits,
+                settings,
+                seed,
+                host);
     }
 }

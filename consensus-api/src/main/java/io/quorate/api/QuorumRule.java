@@ -223,4 +223,11 @@ public final class QuorumRule {
         }
         return full;
     }
+
+    /**
+     * As {@link #find}, but a majority of the voters if the rule is unknown. There must be a voter.
+     */
+    public static QuorumRule orMajority(String words, List<NodeId> voters) {
+        return find(words, voters).or(() -> find(MAJORITY, voters)).orElseThrow();
+    }
 }

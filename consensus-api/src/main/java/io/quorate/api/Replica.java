@@ -233,8 +233,8 @@ public final class Replica implements AutoCloseable {
 
     /**
      * Transfers leadership if this replica leads, gives submitted commands a moment to complete,
-     * and closes the engine, the transport and the storage, in this order. Does nothing the second
-     * time.
+     * and closes the engine, the transport and the storage, in this order. A replica of a {@link
+     * ReplicaNode} closes only its engine. Does nothing the second time.
      */
     @Override
     public void close() {
@@ -245,7 +245,7 @@ public final class Replica implements AutoCloseable {
         parts.close();
     }
 
-    private static void awaitBriefly(CompletionStage<?> step) {
+    static void awaitBriefly(CompletionStage<?> step) {
         step.handle((done, failure) -> true)
                 .toCompletableFuture()
                 .completeOnTimeout(false, CLOSE_STEP_SECONDS_MAX, TimeUnit.SECONDS)

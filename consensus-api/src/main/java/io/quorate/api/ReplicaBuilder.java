@@ -23,37 +23,13 @@ public final class ReplicaBuilder {
     private final StateMachine stateMachine;
     private final List<EngineListener> listeners = new ArrayList<>();
     private ClusterId cluster = new ClusterId("quorate");
-    private Choice engine = new Choice(null, Map.of());
-    private Choice transport = new Choice(null, Map.of());
-    private Choice storage = new Choice(DURABLE, Map.of());
+    private ProviderChoice engine = new ProviderChoice(null, Map.of());
+    private ProviderChoice transport = new ProviderChoice(null, Map.of());
+    private ProviderChoice storage = new ProviderChoice(DURABLE, Map.of());
     private @Nullable EngineFactory factory;
     private EngineLimits engineLimits = EngineLimits.DEFAULT;
     private TransportLimits transportLimits = TransportLimits.DEFAULT;
     private SubmitLimits submitLimits = SubmitLimits.DEFAULT;
-
-    /** A provider's name and settings. A null name selects the only available provider. */
-    private record Choice(@Nullable String name, Map<String, String> settings) {
-
-        <P extends Provider> Part<P> of(String kind, Providers<P> providers) {
-            P provider = name == null ? only(kind, providers) : providers.named(name);
-            Settings checked = Settings.of(provider, settings);
-            SettingProblem.refuse(provider.problems(checked));
-            return new Part<>(provider, checked);
-        }
-
-        private static <P extends Provider> P only(String kind, Providers<P> providers) {
-            if (providers.all().size() == 1) {
-                return providers.all().get(0);
-            }
-            throw invalid(
-                    providers.all().isEmpty()
-                            ? "no " + kind + " is on the class path; add a module that has one"
-                            : "choose one of the "
-                                    + kind
-                                    + "s on the class path by its name: "
-                                    + String.join(", ", providers.names()));
-        }
-    }
 
     ReplicaBuilder(NodeId self, List<Member> members, Path folder, StateMachine stateMachine) {
         this.self = self;
@@ -78,7 +54,7 @@ public final class ReplicaBuilder {
 
     /** Selects the consensus engine. Settings that are not given keep their defaults. */
     public ReplicaBuilder engine(String name, Map<String, String> settings) {
-        engine = new Choice(name, settings);
+        engine = new ProviderChoice(name, settings);
         return this;
     }
 
@@ -97,7 +73,7 @@ public final class ReplicaBuilder {
 
     /** Selects the transport. Settings that are not given keep their defaults. */
     public ReplicaBuilder transport(String name, Map<String, String> settings) {
-        transport = new Choice(name, settings);
+        transport = new ProviderChoice(name, settings);
         return this;
     }
 
@@ -108,7 +84,7 @@ public final class ReplicaBuilder {
 
     /** Selects the storage. Settings that are not given keep their defaults. */
     public ReplicaBuilder storage(String name, Map<String, String> settings) {
-        storage = new Choice(name, settings);
+        storage = new ProviderChoice(name, settings);
         return this;
     }
 
@@ -159,7 +135,7 @@ public final class ReplicaBuilder {
         SettingProblem.refuse(engines.provider().problems(engines.settings(), members));
         SettingProblem.refuse(
                 transports.provider().fileProblems(transports.settings(), cluster, self));
-        checkAddresses(transports.provider());
+        checkAddresses(self, members.members(), transports.provider());
         return new ReplicaAssembly(
                         cluster,
                         self,
@@ -175,11 +151,11 @@ public final class ReplicaBuilder {
                 .start();
     }
 
-    private void checkAddresses(TransportProvider transports) {
-        if (!members.contains(self)) {
+    static void checkAddresses(NodeId self, List<Member> members, TransportProvider transports) {
+        if (members.stream().noneMatch(member -> member.id().equals(self))) {
             throw invalid("node " + self + " is not among the members");
         }
-        for (Member member : members.members()) {
+        for (Member member : members) {
             Optional<String> problem = transports.addressProblem(member.address());
             if (problem.isPresent()) {
                 throw invalid("the address of node " + member.id() + ": " + problem.get());

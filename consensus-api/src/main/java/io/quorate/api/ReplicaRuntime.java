@@ -1,8 +1,12 @@
 package io.quorate.api;
 
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +31,92 @@ public interface ReplicaRuntime {
             Optional<EngineFactory> factory,
             StorageProvider storage,
             StorageContext context);
+
+    /**
+     * Opens the storage and the transport of a node with many groups, after any repair, and starts
+     * it.
+     */
+    Node startNode(NodePlan plan);
+
+    /**
+     * What a {@link ReplicaNodeBuilder} has checked.
+     *
+     * @param nodes this node, and the peers that it always connects to
+     * @param engineSettings this node's settings for each engine, without defaults
+     * @param transports creates the transport from the handshake's incarnation and engine name
+     */
+    record NodePlan(
+            ClusterId cluster,
+            Member self,
+            List<Member> nodes,
+            Path folder,
+            Settings storageSettings,
+            Map<String, Map<String, String>> engineSettings,
+            BiFunction<UUID, String, Transport> transports,
+            EngineLimits engineLimits,
+            SubmitLimits submitLimits,
+            NodeLimits nodeLimits,
+            boolean balancesLeaders) {}
+
+    /** The groups of a node. {@link ReplicaNode} documents the methods. */
+    interface Node extends AutoCloseable {
+        Group add(
+                int group,
+                List<Member> members,
+                String engine,
+                Map<String, String> settings,
+                StateMachine state);
+
+        Group open(int group, StateMachine state);
+
+        /**
+         * Completes when a damaged snapshot of a closed group has been replaced by a peer's; empty
+         * if it has none, or no peer.
+         */
+        Optional<CompletableFuture<Void>> repairSnapshot(int group);
+
+        /**
+         * Completes when this node stores the group as a learner. Cancelling the result ends the
+         * attempt.
+         */
+        CompletableFuture<Void> requestJoin(int group, List<Member> members);
+
+        /**
+         * Completes when the leader has changed the members. Cancelling the result ends the
+         * attempt.
+         */
+        CompletableFuture<Void> requestChange(int group, MembershipChange change);
+
+        void remove(int group);
+
+        SortedSet<Integer> groups();
+
+        NodeStatus status();
+
+        List<PeerLink> links();
+
+        @Override
+        void close();
+    }
+
+    /** An open group of a {@link Node}. */
+    interface Group extends AutoCloseable {
+        ConsensusEngine engine();
+
+        Sessions sessions();
+
+        /** The transport as the group sees it. */
+        Transport transport();
+
+        boolean isAsleep();
+
+        /** Whether the replica has joined the group, and has yet to catch up. */
+        boolean isJoining();
+
+        /** Stops the replica. Its data stays. */
+        @Override
+        void close();
+    }
 
     /** Serves the requests of a replica that are retried. */
     interface Sessions extends AutoCloseable {

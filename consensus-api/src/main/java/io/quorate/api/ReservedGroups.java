@@ -29,5 +29,20 @@ public final class ReservedGroups {
     /** The commands that a replica forwards for {@link Replica#submit}, and their results. */
     public static final int SUBMIT = REPAIR + 1;
 
+    /**
+     * The messages of all engines of a {@link ReplicaNode}, each with a header that names its
+     * group.
+     */
+    public static final int HOSTED_ENGINES = REPAIR + 2;
+
+    /** As {@link #SUBMIT}, for all groups of a {@link ReplicaNode}. */
+    public static final int HOSTED_SUBMIT = REPAIR + 3;
+
+    /** The boot handshake between {@link ReplicaNode}s. */
+    public static final int HOSTED_BOOTS = REPAIR + 4;
+
+    /** The heartbeats between {@link ReplicaNode}s, and their requests to join a group. */
+    public static final int HOSTED_NODES = REPAIR + 5;
+
     private ReservedGroups() {}
 }

@@ -61,6 +61,32 @@ public interface ProtocolCore<M> extends Input.Handler<M> {
         return 0;
     }
 
+    /** The shortest election timeout, in ticks; 0 if the core must never be put to sleep. */
+    default int electionTicks() {
+        return 0;
+    }
+
+    /**
+     * After how many ticks without a request a host of many groups may put this core to sleep,
+     * which stops its ticks until the next input. {@link Long#MAX_VALUE} while the core needs ticks
+     * for more than heartbeats and election timeouts.
+     */
+    default long idleTicksBeforeSleep() {
+        return Long.MAX_VALUE;
+    }
+
+    /**
+     * Evicts the commands that were handed to the state machine from memory. Called when the core
+     * goes to sleep.
+     */
+    default void dropCache() {}
+
+    /**
+     * Releases the records that the snapshot contains, including those that are usually kept for
+     * lagging peers. Called when the node's log exceeds its budget.
+     */
+    default void dropTail(Effects<M> effects) {}
+
     /**
      * Checks the core's invariants. Called after every step, before any effect of the step is
      * executed, so it must be cheap.

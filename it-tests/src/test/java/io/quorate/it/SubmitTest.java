@@ -18,8 +18,6 @@ import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.generation.SwitchableEngineFactory;
 import io.quorate.testkit.transport.TransportRig;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,7 +26,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -285,28 +282,10 @@ class SubmitTest {
         submitMany(1, "").forEach(SubmitTest::join);
         List<String> commands = group.commandsAt(3);
         group.stop(3);
-        assertThat(damage(group.folder(3), "precious command")).isPositive();
+        assertThat(FileDamage.overwrite(group.folder(3), "precious command")).isPositive();
 
         group.start(3);
 
         assertThat(group.commandsAt(3)).isEqualTo(commands);
-    }
-
-    /** Changes the text wherever it is stored, and returns the number of changed files. */
-    private static int damage(Path directory, String text) throws IOException {
-        int changed = 0;
-        try (Stream<Path> files = Files.list(directory)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                String contents = Files.readString(file, StandardCharsets.ISO_8859_1);
-                if (contents.contains(text)) {
-                    Files.writeString(
-                            file,
-                            contents.replace(text, "?".repeat(text.length())),
-                            StandardCharsets.ISO_8859_1);
-                    changed++;
-                }
-            }
-        }
-        return changed;
     }
 }

@@ -294,7 +294,16 @@ final class CatchUp {
     }
 
     private void dropSlotsNoLongerKept(Effects<PaxosMessage> effects) {
-        long upTo = keptLog.lastDropped(lastUsuallyDropped(snapshotPosition));
+        dropUpTo(lastUsuallyDropped(snapshotPosition), effects);
+    }
+
+    /** Drops all slots that the snapshot contains, except those from {@code wantedFrom} on. */
+    void dropTail(long wantedFrom, Effects<PaxosMessage> effects) {
+        dropUpTo(Math.min(snapshotPosition, wantedFrom - 1), effects);
+    }
+
+    private void dropUpTo(long last, Effects<PaxosMessage> effects) {
+        long upTo = keptLog.lastDropped(last);
         if (upTo > acceptor.trimmed()) {
             acceptor.trim(upTo, learner.decided(), effects);
             release(effects);

@@ -14,6 +14,7 @@ import io.quorate.runtime.CoreStatus;
 import io.quorate.runtime.Effects;
 import io.quorate.runtime.ProtocolCore;
 import io.quorate.runtime.core.HeartbeatPace;
+import io.quorate.runtime.core.IdleTicks;
 import io.quorate.runtime.core.LeasePromise;
 import java.time.Duration;
 import java.util.List;
@@ -151,8 +152,34 @@ public final class PaxosCore implements ProtocolCore<PaxosMessage> {
 
     @Override
     public long quietTicks() {
-        boolean waits = transfer.isRunning() || catchUp.isInProgress() || !reads.isEmpty();
-        return waits ? 0 : roles.quietTicks();
+        return waits() ? 0 : roles.quietTicks();
+    }
+
+    private boolean waits() {
+        return transfer.isRunning() || catchUp.isInProgress() || !reads.isEmpty();
+    }
+
+    @Override
+    public int electionTicks() {
+        return node.config().electionTicks();
+    }
+
+    @Override
+    public long idleTicksBeforeSleep() {
+        return waits() || roles.hasWork()
+                ? Long.MAX_VALUE
+                : IdleTicks.beforeSleep(
+                        node.config().heartbeatTicks(), electionTicks(), node.config().priority());
+    }
+
+    @Override
+    public void dropCache() {
+        acceptor.slots().forgetDecided();
+    }
+
+    @Override
+    public void dropTail(Effects<PaxosMessage> effects) {
+        catchUp.dropTail(leader.own().isPresent() ? wantedFrom() : Long.MAX_VALUE, effects);
     }
 
     @Override

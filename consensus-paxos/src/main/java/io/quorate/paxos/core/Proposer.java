@@ -175,7 +175,7 @@ final class Proposer {
                 || memberChange.isRunning();
     }
 
-    private boolean hasWork() {
+    boolean hasWork() {
         return isChanging()
                 || transfer.isRunning()
                 || !leadership.isSettled()

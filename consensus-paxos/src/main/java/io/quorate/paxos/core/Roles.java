@@ -218,6 +218,11 @@ final class Roles {
         }
     }
 
+    /** Whether phase 1 runs, or proposals or reads are in flight. */
+    boolean hasWork() {
+        return preparing.isRunning() || (proposer != null && proposer.hasWork());
+    }
+
     /** How many of the next ticks do nothing here if no message arrives. */
     long quietTicks() {
         if (preparing.isRunning()) {

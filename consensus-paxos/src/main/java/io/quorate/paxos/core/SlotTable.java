@@ -109,6 +109,13 @@ final class SlotTable {
         }
     }
 
+    /** Evicts all decided values. */
+    void forgetDecided() {
+        while (evictNext <= decided) {
+            dropOldestValue();
+        }
+    }
+
     /**
      * Records that all slots up to {@code number} are decided, including those that are missing
      * here.

@@ -87,6 +87,11 @@ final class Follower implements Role {
         return forwardedReads.isEmpty() ? Math.min(most, timeoutTicks - silentTicks - 1) : 0;
     }
 
+    @Override
+    public boolean hasWork() {
+        return !forwardedReads.isEmpty();
+    }
+
     /**
      * Resets the election timer, since a message of any kind has arrived from this term's leader.
      */

@@ -140,6 +140,11 @@ final class Leader implements Role {
         return hasOpenRequests() ? 0 : pace.intervalTicks(node.now()) - sinceHeartbeatTicks - 1L;
     }
 
+    @Override
+    public boolean hasWork() {
+        return hasOpenRequests() || node.commitIndex() < log.lastIndex();
+    }
+
     private boolean hasOpenRequests() {
         return !reads.isEmpty() || membership.isInProgress() || transfer.isInProgress();
     }
@@ -248,7 +253,7 @@ final class Leader implements Role {
 
     @Override
     public void batchEnded(Effects<RaftMessage> effects) {
-        if (hasOpenRequests() || node.commitIndex() < log.lastIndex()) {
+        if (hasWork()) {
             pace.busy(node.now());
         }
         if (reads.hasUnasked() && hasCommittedInTerm()) {

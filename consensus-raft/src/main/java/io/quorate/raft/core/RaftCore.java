@@ -15,6 +15,7 @@ import io.quorate.runtime.CoreStatus;
 import io.quorate.runtime.Effects;
 import io.quorate.runtime.ProtocolCore;
 import io.quorate.runtime.core.HeartbeatPace;
+import io.quorate.runtime.core.IdleTicks;
 import java.time.Duration;
 import java.util.List;
 
@@ -88,9 +89,36 @@ public final class RaftCore implements ProtocolCore<RaftMessage> {
 
     @Override
     public long quietTicks() {
-        boolean waits =
-                !journal.isDurable(journal.newestLsn()) || node.transferOutcome().isAwaited();
-        return waits ? 0 : Math.max(0, node.role().quietTicks());
+        return waits() ? 0 : Math.max(0, node.role().quietTicks());
+    }
+
+    private boolean waits() {
+        return !journal.isDurable(journal.newestLsn()) || node.transferOutcome().isAwaited();
+    }
+
+    @Override
+    public int electionTicks() {
+        return node.config().timing().electionTicksMin();
+    }
+
+    @Override
+    public long idleTicksBeforeSleep() {
+        return waits() || node.role().hasWork()
+                ? Long.MAX_VALUE
+                : IdleTicks.beforeSleep(
+                        node.config().timing().heartbeatTicks(),
+                        electionTicks(),
+                        node.config().elections().priority());
+    }
+
+    @Override
+    public void dropCache() {
+        log.forgetAllBelow(decisions.handed() + 1);
+    }
+
+    @Override
+    public void dropTail(Effects<RaftMessage> effects) {
+        snapshots.dropTail(node.role().wantedFrom(), effects);
     }
 
     @Override

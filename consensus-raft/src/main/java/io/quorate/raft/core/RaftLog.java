@@ -172,6 +172,13 @@ final class RaftLog {
         }
     }
 
+    /** Evicts all cached entries below {@code index}. */
+    void forgetAllBelow(long index) {
+        while (cachedFrom < index) {
+            forgetOldest();
+        }
+    }
+
     /**
      * Drops the entries from {@code index} on. Their replacements must be appended next, since only
      * those record the truncation on disk.

@@ -29,6 +29,11 @@ sealed interface Role permits Follower, Candidate, Leader {
         return 0;
     }
 
+    /** Whether requests or entries are in flight. */
+    default boolean hasWork() {
+        return false;
+    }
+
     void onProposed(long id, Bytes command, Effects<RaftMessage> effects);
 
     void onReadRequested(long id, ReadMode mode, Effects<RaftMessage> effects);

@@ -110,7 +110,16 @@ final class Snapshots {
      * those that a peer needs after its own snapshot.
      */
     private void compact(Effects<RaftMessage> effects) {
-        long target = keptLog.lastDropped(lastUsuallyDropped());
+        compactTo(lastUsuallyDropped(), effects);
+    }
+
+    /** Drops all entries that the snapshot contains, except those from {@code wantedFrom} on. */
+    void dropTail(long wantedFrom, Effects<RaftMessage> effects) {
+        compactTo(Math.min(index, wantedFrom - 1), effects);
+    }
+
+    private void compactTo(long last, Effects<RaftMessage> effects) {
+        long target = keptLog.lastDropped(last);
         if (target > log.baseIndex() && loads.isIdle()) {
             log.compactTo(target);
             configurations.forgetBefore(target);

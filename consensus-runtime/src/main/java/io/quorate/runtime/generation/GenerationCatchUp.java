@@ -73,6 +73,11 @@ final class GenerationCatchUp {
         return obstacle;
     }
 
+    /** Whether a peer is fetching a snapshot, or has done so lately. */
+    boolean isServing() {
+        return !source.isIdle();
+    }
+
     boolean isFetching() {
         return transfer != null;
     }

@@ -55,7 +55,8 @@ record GenerationFactory(
                 machine,
                 context.limits(),
                 settings(generation),
-                context.seed() + generation.number());
+                context.seed() + generation.number(),
+                context.host());
     }
 
     EngineProvider provider(String name) {
@@ -142,7 +143,7 @@ record GenerationFactory(
     /** Appends the initial records that an earlier, interrupted attempt has not written. */
     private void createLog(Generation generation, List<Bytes> records) {
         List<Bytes> found = new ArrayList<>();
-        int storageGroup = stores.of(generation.number());
+        int storageGroup = stores.assigned(generation);
         ReplicaLog log = stores.shared().openLog(storageGroup, GenerationStorage.IGNORED);
         try (log) {
             log.replay((lsn, record) -> found.add(record));

@@ -54,13 +54,22 @@ final class GenerationStorage {
         return generation * GROUPS_MAX + group;
     }
 
+    /** As {@link #of(int)}, for a generation whose log or snapshots are about to be used. */
+    int assigned(Generation generation) {
+        int storageGroup = of(generation.number());
+        if (storage instanceof HostedStorage hosted) {
+            hosted.assign(storageGroup, generation.engine());
+        }
+        return storageGroup;
+    }
+
     /** The storage of the node, which all generations share. */
     Storage shared() {
         return storage;
     }
 
     SnapshotStore snapshots(Generation generation) {
-        return storage.snapshots(of(generation.number()));
+        return storage.snapshots(assigned(generation));
     }
 
     /**
@@ -75,7 +84,7 @@ final class GenerationStorage {
 
     /** The storage as the engine of one generation sees it. */
     Storage viewOf(Generation generation) {
-        return new View(of(generation.number()));
+        return new View(generation);
     }
 
     /**
@@ -85,6 +94,10 @@ final class GenerationStorage {
      */
     void release(int generation) throws IOException {
         int storageGroup = of(generation);
+        if (storage instanceof HostedStorage hosted) {
+            hosted.destroy(storageGroup);
+            return;
+        }
         try (ReplicaLog log = storage.openLog(storageGroup, IGNORED)) {
             if (log.firstLsn() <= log.lastLsn()) {
                 log.release(log.durableLsn() + 1);
@@ -114,10 +127,12 @@ final class GenerationStorage {
             };
 
     private final class View implements Storage {
+        private final Generation generation;
         private final int storageGroup;
 
-        View(int storageGroup) {
-            this.storageGroup = storageGroup;
+        View(Generation generation) {
+            this.generation = generation;
+            this.storageGroup = of(generation.number());
         }
 
         @Override
@@ -132,12 +147,12 @@ final class GenerationStorage {
 
         @Override
         public ReplicaLog openLog(int unused, LogListener listener) {
-            return storage.openLog(storageGroup, listener);
+            return storage.openLog(assigned(generation), listener);
         }
 
         @Override
         public SnapshotStore snapshots(int unused) {
-            return storage.snapshots(storageGroup);
+            return storage.snapshots(assigned(generation));
         }
 
         @Override

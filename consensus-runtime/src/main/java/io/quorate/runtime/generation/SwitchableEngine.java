@@ -20,6 +20,7 @@ import io.quorate.api.SettingProblem;
 import io.quorate.api.Settings;
 import io.quorate.api.SnapshotStore;
 import io.quorate.runtime.InvariantViolation;
+import io.quorate.runtime.host.GroupHost;
 import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.support.IdleStatus;
 import java.util.Optional;
@@ -28,7 +29,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,7 +57,7 @@ public final class SwitchableEngine implements ConsensusEngine {
     /** The final counters of engines that no longer serve. Guarded by itself. */
     private final TreeMap<String, Long> retiredCounters = new TreeMap<>();
 
-    private final CountDownLatch startEnded = new CountDownLatch(1);
+    private final StartGate gate;
 
     private volatile @Nullable RunningGeneration serving;
     private volatile ChangeStep step = ChangeStep.NONE;
@@ -77,6 +77,7 @@ public final class SwitchableEngine implements ConsensusEngine {
                         context.initialMembers().members(),
                         link::onEnvelope);
         this.lanes = lanes;
+        this.gate = new StartGate(lanes);
         this.factory =
                 new GenerationFactory(
                         context,
@@ -106,7 +107,13 @@ public final class SwitchableEngine implements ConsensusEngine {
      */
     public static SwitchableEngine create(EngineContext context, String first, Engines engines) {
         String name = "generations-" + context.group() + "-" + context.self();
-        return onLanes(context, first, engines, Lanes.withThreads(name));
+        return onLanes(
+                context,
+                first,
+                engines,
+                GroupHost.of(context)
+                        .map(GroupHost::blockingLanes)
+                        .orElseGet(() -> Lanes.withThreads(name)));
     }
 
     /** Like {@link #create}, but runs on the given lanes, and closes them when it is closed. */
@@ -132,7 +139,7 @@ public final class SwitchableEngine implements ConsensusEngine {
         if (serving == null || failure != null || closed) {
             outcome.completeExceptionally(whyIdle().asException());
         } else {
-            lanes.loop(() -> begin(change, outcome));
+            gate.execute(() -> begin(change, outcome));
         }
         return outcome;
     }
@@ -200,30 +207,16 @@ public final class SwitchableEngine implements ConsensusEngine {
             throw new IllegalStateException("started before");
         }
         started = true;
-        lanes.loop(this::awaitStart);
+
         try {
             succession.start();
         } catch (ConsensusException e) {
             failure = e.error();
-            startEnded.countDown();
             closeAll();
             throw e;
-        } finally {
-            startEnded.countDown();
         }
+        gate.open();
         onLoop(this::poll);
-    }
-
-    /**
-     * Blocks the loop lane during {@link #start}: an engine may apply seals, which queue tasks on
-     * this lane, before its own start returns.
-     */
-    private void awaitStart() {
-        try {
-            startEnded.await();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
     }
 
     @Override
@@ -374,7 +367,7 @@ public final class SwitchableEngine implements ConsensusEngine {
     // ---- loop lane ----
 
     private void onLoop(Runnable task) {
-        lanes.loop(() -> runChecked(task));
+        gate.execute(() -> runChecked(task));
     }
 
     /**
@@ -414,8 +407,19 @@ public final class SwitchableEngine implements ConsensusEngine {
         changes.poll();
         step = currentStep();
         long pollId = ++lastPollId;
+        Optional<GroupHost> host = GroupHost.of(factory.context());
+        if (step != ChangeStep.NONE) {
+            pollAfter(BUSY_POLL_NANOS, pollId);
+        } else if (host.isPresent() && !catchUp.isServing()) {
+            host.get().whenAwake(() -> pollAfter(IDLE_POLL_NANOS, pollId));
+        } else {
+            pollAfter(IDLE_POLL_NANOS, pollId);
+        }
+    }
+
+    private void pollAfter(long nanos, long pollId) {
         lanes.loopAfter(
-                step == ChangeStep.NONE ? IDLE_POLL_NANOS : BUSY_POLL_NANOS,
+                nanos,
                 () -> {
                     if (pollId == lastPollId) {
                         runChecked(this::poll);

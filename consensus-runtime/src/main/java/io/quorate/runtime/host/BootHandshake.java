@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Used on the loop lane, except for {@link #begin}.
  */
-final class BootHandshake {
+final class BootHandshake implements PeerGate {
 
     /** The minimum time between two reports of this node's durable LSN to its peers. */
     private static final long REPORT_NANOS = 1_000_000_000L;
@@ -60,7 +60,7 @@ final class BootHandshake {
     private final EngineContext context;
     private final Lanes lanes;
     private final Counters counters;
-    private final Loop<?> loop;
+    private final Supervisor loop;
     private final Consumer<String> operator;
 
     private KnownBoots boots = new KnownBoots();
@@ -98,7 +98,7 @@ final class BootHandshake {
             EngineContext context,
             Lanes lanes,
             Counters counters,
-            Loop<?> loop,
+            Supervisor loop,
             Consumer<String> operator) {
         this.context = context;
         this.lanes = lanes;
@@ -117,7 +117,8 @@ final class BootHandshake {
      * @return the task that handles the message, which the caller runs at once
      * @throws IllegalArgumentException if the message is malformed or of another kind
      */
-    Runnable read(NodeId from, int kind, Bytes payload) {
+    @Override
+    public Runnable read(NodeId from, int kind, Bytes payload) {
         switch (kind) {
             case HostMessages.INTRODUCTION -> {
                 Introduction introduction = HostMessages.readIntroduction(payload);
@@ -144,7 +145,8 @@ final class BootHandshake {
      * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Amnesia} if an earlier
      *     boot learned that the storage was wiped or rolled back
      */
-    void begin(long lsn) {
+    @Override
+    public void begin(long lsn) {
         Storage storage = context.storage();
         boots = storage.note(context.group()).map(KnownBoots::decode).orElseGet(KnownBoots::new);
         boots.recordBoot(storage.opening());
@@ -164,7 +166,8 @@ final class BootHandshake {
      * Whether this node may send protocol messages to {@code peer}. If not, schedules an
      * introduction to that peer.
      */
-    boolean maySendTo(NodeId peer) {
+    @Override
+    public boolean maySendTo(NodeId peer) {
         boolean known = isKnownTo(peer);
         if (!known) {
             toIntroduceTo.add(peer);
@@ -173,7 +176,8 @@ final class BootHandshake {
         return known;
     }
 
-    boolean isKnownTo(NodeId peer) {
+    @Override
+    public boolean isKnownTo(NodeId peer) {
         return knownTo.contains(peer) && boots.isEstablished();
     }
 
@@ -181,11 +185,13 @@ final class BootHandshake {
      * Whether this node and the peers that accept its messages are a majority of {@code members}
      * nodes.
      */
-    boolean isKnownToMajority(int members) {
+    @Override
+    public boolean isKnownToMajority(int members) {
         return boots.isEstablished() && 2 * (knownTo.size() + 1) > members;
     }
 
-    void onTick(List<Member> members, long durableLsn) {
+    @Override
+    public void onTick(List<Member> members, long durableLsn) {
         ticks++;
         if (context.generation() > 0 && !boots.isEstablished()) {
             // The group may have shrunk since the generation began.
@@ -214,11 +220,17 @@ final class BootHandshake {
     }
 
     /** How many upcoming ticks the host may delay. */
-    long quietTicks() {
+    @Override
+    public long quietTicks() {
         if (ticks < EAGER_TICKS) {
             return 0;
         }
         return toIntroduceTo.isEmpty() ? Long.MAX_VALUE : RETRY_TICKS - 1 - ticks % RETRY_TICKS;
+    }
+
+    /** Introduces this boot to a peer now. */
+    void introduce(NodeId peer) {
+        introduce(peer, NO_BOOT);
     }
 
     private void introduce(NodeId peer, UUID continued) {
@@ -341,7 +353,8 @@ final class BootHandshake {
     }
 
     /** The message about the last peer that has lost data; null if none has. */
-    @Nullable String peerDataLoss() {
+    @Override
+    public @Nullable String peerDataLoss() {
         return peerDataLoss;
     }
 

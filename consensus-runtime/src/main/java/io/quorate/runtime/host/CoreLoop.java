@@ -1,6 +1,7 @@
 package io.quorate.runtime.host;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Capability;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineContext;
@@ -43,9 +44,6 @@ final class CoreLoop<M> implements Loop<M> {
      */
     private static final int SMALL_BYTES = 16 << 10;
 
-    /** The limit for {@link #fastForwardToElection}; longer than any election timeout. */
-    private static final int FAST_FORWARD_TICKS_MAX = 1 << 14;
-
     private final EngineContext context;
     private final Lanes lanes;
     private final ProtocolCore<M> core;
@@ -54,13 +52,15 @@ final class CoreLoop<M> implements Loop<M> {
 
     private final EffectBatch<M> effects = new EffectBatch<>();
     private final Ticks ticks;
-    private final BootHandshake handshake;
+    private final PeerGate handshake;
     private final Outbox<M> outbox;
     private final HostedLog<M> log;
     private final ApplyPipeline pipeline;
     private final OpenRequests<M> requests;
     private final Snapshots<M> snapshots;
     private final StatusBoard board;
+    private final FastForward<M> fastForward;
+    private final Sleep sleep;
 
     /** How many items of the current batch have been started. */
     private int begun;
@@ -86,7 +86,10 @@ final class CoreLoop<M> implements Loop<M> {
         this.mailbox = new Mailbox<>(lanes, this::work);
         this.ticks = new Ticks(lanes, spec.tick().toNanos(), () -> putAndWork(() -> {}));
         this.handshake =
-                new BootHandshake(context, lanes, counters, this, this::publishOperatorEvent);
+                context.host().isPresent()
+                        ? PeerGate.OPEN
+                        : new BootHandshake(
+                                context, lanes, counters, this, this::publishOperatorEvent);
         this.outbox = new Outbox<>(context, spec.codec(), counters, handshake);
         this.log = new HostedLog<>(log, lanes, counters, this);
         this.pipeline =
@@ -98,7 +101,12 @@ final class CoreLoop<M> implements Loop<M> {
                         why -> onLoop(() -> stopFor(why.asException())));
         this.requests =
                 new OpenRequests<>(
-                        this, pipeline, lanes, counters, context.limits().proposalTimeout());
+                        this,
+                        pipeline,
+                        lanes,
+                        counters,
+                        context.limits().proposalTimeout(),
+                        spec.capabilities().contains(Capability.LEASE_READ));
         this.snapshots =
                 new Snapshots<>(
                         context, spec.codec(), lanes, core, effects, pipeline, outbox, this);
@@ -111,6 +119,21 @@ final class CoreLoop<M> implements Loop<M> {
                         pipeline::applied,
                         snapshots::position,
                         listener);
+        this.fastForward = new FastForward<>(core, effects, requests, this);
+        this.sleep =
+                GroupSleep.of(
+                        context,
+                        lanes,
+                        spec.tick().toNanos(),
+                        new GroupSleep.Parts<>(
+                                core,
+                                this,
+                                effects,
+                                ticks,
+                                fastForward,
+                                outbox,
+                                requests,
+                                snapshots));
     }
 
     // ---- lifecycle ----
@@ -136,6 +159,7 @@ final class CoreLoop<M> implements Loop<M> {
                 EngineEvent.Kind.STARTED, core.status().decided(), "recovered up to " + applied);
         flush();
         ticks.begin();
+        sleep.begin();
         mailbox.open();
     }
 
@@ -151,6 +175,7 @@ final class CoreLoop<M> implements Loop<M> {
             board.publish(EngineEvent.Kind.CLOSED, pipeline.decided(), "closed");
         }
         board.closed();
+        sleep.onStopped();
         left.forEach(this::refuse);
         failRequests(new ConsensusError.Closed(), "the node was closed");
         snapshots.close();
@@ -168,7 +193,7 @@ final class CoreLoop<M> implements Loop<M> {
     }
 
     void read(ReadMode mode, long deadlineNanos, CompletableFuture<ReadResult> outcome) {
-        put(requests.read(mode, deadlineNanos, outcome));
+        put(requests.read(() -> sleep.adjust(mode), deadlineNanos, outcome));
     }
 
     void changeMembership(
@@ -183,7 +208,11 @@ final class CoreLoop<M> implements Loop<M> {
     }
 
     void campaign() {
-        onLoop(() -> campaignRequested = true);
+        onLoop(
+                () -> {
+                    sleep.onRequest();
+                    campaignRequested = true;
+                });
     }
 
     void takeSnapshot(CompletableFuture<Long> outcome) {
@@ -202,6 +231,7 @@ final class CoreLoop<M> implements Loop<M> {
                     taken.run();
                     counters.add(Count.MESSAGES_RECEIVED);
                     hasReceivedMessage = true;
+                    sleep.onMessage();
                     step(new Input.Received<>(from, message));
                 };
         if (bytes <= SMALL_BYTES) {
@@ -289,6 +319,9 @@ final class CoreLoop<M> implements Loop<M> {
         for (Work work : batch) {
             begun++;
             if (board.isRunning()) {
+                if (work.isRequest()) {
+                    sleep.onRequest();
+                }
                 work.run();
             } else {
                 refuse(work);
@@ -297,7 +330,9 @@ final class CoreLoop<M> implements Loop<M> {
         if (board.isRunning()) {
             core.batchEnded(effects);
             core.checkInvariants();
+            sleep.onEffects();
             flush();
+            sleep.endBatch();
             ticks.sleep(quietTicks());
         }
     }
@@ -331,10 +366,7 @@ final class CoreLoop<M> implements Loop<M> {
         NodeId from = envelope.from();
         Runnable handler;
         try {
-            handler =
-                    envelope.kind() >= HostMessages.INTRODUCTION
-                            ? handshake.read(from, envelope.kind(), envelope.payload())
-                            : snapshots.read(from, envelope.kind(), envelope.payload());
+            handler = handlerOf(from, envelope.kind(), envelope.payload());
         } catch (IllegalArgumentException e) {
             LOG.warn("node {} sent an invalid message: {}", from, e.getMessage());
             return;
@@ -346,6 +378,17 @@ final class CoreLoop<M> implements Loop<M> {
         }
     }
 
+    private Runnable handlerOf(NodeId from, int kind, Bytes payload) {
+        if (kind >= HostMessages.SLEEP) {
+            return sleep.read(from, kind, payload);
+        }
+        if (kind >= HostMessages.INTRODUCTION) {
+            return handshake.read(from, kind, payload);
+        }
+        sleep.onMessage();
+        return snapshots.read(from, kind, payload);
+    }
+
     /** Delivers the ticks that are due to the core, and expires timeouts. */
     private void deliverTicks() {
         long due = board.isRunning() ? ticks.due() : 0;
@@ -354,6 +397,7 @@ final class CoreLoop<M> implements Loop<M> {
         }
         requests.expire(lanes.nanoTime());
         snapshots.onTick(lanes.nanoTime());
+        sleep.onTicks(due);
         for (long i = 0; i < due; i++) {
             requests.ticked();
             handshake.onTick(board.core().membership().members(), log.durableLsn());
@@ -373,16 +417,8 @@ final class CoreLoop<M> implements Loop<M> {
     private void fastForwardToElection() {
         boolean isKnown = handshake.isKnownToMajority(board.core().membership().voters().size());
         campaignRequested = !hasReceivedMessage && !isKnown;
-        if (hasReceivedMessage || !isKnown) {
-            return;
-        }
-        int sent = effects.outgoing.size();
-        for (int i = 0; i < FAST_FORWARD_TICKS_MAX; i++) {
-            if (effects.outgoing.size() > sent || core.status().leading()) {
-                return;
-            }
-            requests.ticked();
-            step(new Input.Tick<>());
+        if (!hasReceivedMessage && isKnown) {
+            fastForward.toElection(FastForward.TICKS_MAX);
         }
     }
 
@@ -410,7 +446,8 @@ final class CoreLoop<M> implements Loop<M> {
         snapshots.flush(log.bytes());
         log.release(effects.releaseBelow);
         advancePipeline();
-        board.refresh(!effects.events.isEmpty());
+        // No tick follows that would refresh the status of a sleeping replica.
+        board.refresh(!effects.events.isEmpty() || sleep.isAsleep());
         board.publishAll(effects.events);
         effects.reset(log.lastLsn(), pipeline.decided());
     }
@@ -428,6 +465,7 @@ final class CoreLoop<M> implements Loop<M> {
                         : new ConsensusError.InvariantBroken(cause.toString());
         LOG.error("node {} stops: {}", context.self(), error.message(), cause);
         board.failed(error);
+        sleep.onStopped();
         outbox.clear();
         effects.reset(log.lastLsn(), pipeline.decided());
         failRequests(error, error.message());
@@ -455,8 +493,7 @@ final class CoreLoop<M> implements Loop<M> {
 
     String explain() {
         String peerDataLoss = handshake.peerDataLoss();
-        return peerDataLoss == null || !board.isRunning()
-                ? board.explain()
-                : board.explain() + "; " + peerDataLoss;
+        String text = sleep.isAsleep() ? board.explain() + "; asleep" : board.explain();
+        return peerDataLoss == null || !board.isRunning() ? text : text + "; " + peerDataLoss;
     }
 }

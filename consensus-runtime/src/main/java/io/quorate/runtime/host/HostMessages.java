@@ -51,6 +51,15 @@ final class HostMessages {
      */
     static final int DATA_LOST = 8;
 
+    /** Announces that the leader goes to sleep, with its epoch and its decided position. */
+    static final int SLEEP = 9;
+
+    /** Confirms a {@link #SLEEP}, and repeats its numbers. */
+    static final int ASLEEP = 10;
+
+    /** Asks a sleeping peer to wake. It has no payload. */
+    static final int WAKE = 11;
+
     /**
      * Announces a node's boot to a peer.
      *

@@ -7,17 +7,8 @@ import io.quorate.runtime.Input;
  *
  * @param <M> the core's messages
  */
-interface Loop<M> {
-
-    /**
-     * Runs {@code action} on the loop lane, unless the replica stops first. May be called on any
-     * thread.
-     */
-    void onLoop(Runnable action);
+interface Loop<M> extends Supervisor {
 
     /** Passes an input to the core, and adds its effects to the current batch. Loop lane only. */
     void step(Input<M> input);
-
-    /** Stops the replica permanently. Loop lane only. */
-    void stopFor(Throwable cause);
 }

@@ -40,13 +40,14 @@ final class OpenRequests<M> implements RequestEffect.Handler {
             ApplyPipeline pipeline,
             Lanes lanes,
             Counters counters,
-            Duration timeout) {
+            Duration timeout,
+            boolean hasLeases) {
         this.loop = loop;
         this.pipeline = pipeline;
         this.counters = counters;
         this.proposals = new ProposalTable(timeout);
         this.reads = new ReadTable(timeout);
-        this.leases = new ReadLeases(lanes);
+        this.leases = new ReadLeases(lanes, hasLeases);
         this.operations = new RequestTable(timeout);
     }
 
@@ -69,14 +70,17 @@ final class OpenRequests<M> implements RequestEffect.Handler {
         };
     }
 
-    Work read(ReadMode mode, long deadlineNanos, CompletableFuture<ReadResult> outcome) {
+    /**
+     * @param mode is asked when the read reaches the core
+     */
+    Work read(Supplier<ReadMode> mode, long deadlineNanos, CompletableFuture<ReadResult> outcome) {
         return new Work() {
             @Override
             public void run() {
                 long id = nextId();
                 counters.add(Count.READS);
                 reads.add(id, outcome, deadlineNanos);
-                loop.step(new Input.ReadRequested<>(id, mode));
+                loop.step(new Input.ReadRequested<>(id, mode.get()));
             }
 
             @Override

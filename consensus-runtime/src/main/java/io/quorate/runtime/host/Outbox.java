@@ -38,17 +38,13 @@ final class Outbox<M> {
     private final EngineContext context;
     private final MessageCodec<M> codec;
     private final Counters counters;
-    private final BootHandshake handshake;
+    private final PeerGate handshake;
     private final ArrayDeque<Outgoing<M>> waiting = new ArrayDeque<>();
     private final Map<NodeId, Outgoing<M>> withheld = new TreeMap<>();
     private @Nullable M encoded;
     private Bytes encoding = Bytes.EMPTY;
 
-    Outbox(
-            EngineContext context,
-            MessageCodec<M> codec,
-            Counters counters,
-            BootHandshake handshake) {
+    Outbox(EngineContext context, MessageCodec<M> codec, Counters counters, PeerGate handshake) {
         this.context = context;
         this.codec = codec;
         this.counters = counters;

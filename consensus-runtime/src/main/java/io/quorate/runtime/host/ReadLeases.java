@@ -11,17 +11,22 @@ final class ReadLeases {
     private static final int TICKS_KEPT = 1_024;
 
     private final Lanes clock;
-    private final long[] tickNanos = new long[TICKS_KEPT];
+    private final long[] tickNanos;
     private long ticks;
     private volatile Object era = new Object();
 
-    ReadLeases(Lanes clock) {
+    /**
+     * @param isUsed false saves the memory; every lease but one of the current tick then counts as
+     *     expired
+     */
+    ReadLeases(Lanes clock, boolean isUsed) {
         this.clock = clock;
+        this.tickNanos = new long[isUsed ? TICKS_KEPT : 1];
     }
 
     /** Records the current time. Call it before the core starts, and before each tick. */
     void ticked() {
-        tickNanos[(int) (ticks % TICKS_KEPT)] = clock.nanoTime();
+        tickNanos[(int) (ticks % tickNanos.length)] = clock.nanoTime();
         ticks++;
     }
 
@@ -31,10 +36,10 @@ final class ReadLeases {
      * @param tick the tick at which the lease started; 0 is the start of the core
      */
     BooleanSupplier since(long tick, long nanos) {
-        if (tick < 0 || tick >= ticks || ticks - tick > TICKS_KEPT) {
+        if (tick < 0 || tick >= ticks || ticks - tick > tickNanos.length) {
             return () -> false;
         }
-        long began = tickNanos[(int) (tick % TICKS_KEPT)];
+        long began = tickNanos[(int) (tick % tickNanos.length)];
         Object mine = era;
         return () -> era == mine && clock.nanoTime() - began < nanos;
     }

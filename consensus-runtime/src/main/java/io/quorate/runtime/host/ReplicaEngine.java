@@ -47,6 +47,11 @@ public final class ReplicaEngine<M> implements ConsensusEngine {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaEngine.class);
 
+    /**
+     * A message up to this size does not count toward the node's budget, so heartbeats always pass.
+     */
+    private static final int UNCOUNTED_BYTES = 1 << 10;
+
     private final EngineSpec<M> spec;
     private final EngineContext context;
     private final Lanes lanes;
@@ -55,7 +60,9 @@ public final class ReplicaEngine<M> implements ConsensusEngine {
     private final AtomicLong pendingBytes = new AtomicLong();
     private final AtomicInteger pendingReads = new AtomicInteger();
     private final AtomicLong unreadBytes = new AtomicLong();
-    private final IntConsumer releaseCapacity = this::free;
+    private final IntConsumer releaseCapacity = this::release;
+    private final MemoryBudget.Share proposalShare;
+    private final MemoryBudget.Share messageShare;
     private final Counters counters = new Counters();
 
     private volatile @Nullable CoreLoop<M> loop;
@@ -68,13 +75,22 @@ public final class ReplicaEngine<M> implements ConsensusEngine {
         this.spec = spec;
         this.context = context;
         this.lanes = lanes;
+        MemoryBudget budget = NodeBudget.of(context).requests();
+        this.proposalShare = budget.open();
+        this.messageShare = budget.open();
         checkFits("the transport's largest payload", context.transport().payloadBytesMax());
     }
 
-    /** Creates an engine with its own threads, named after engine, group and node. */
+    /**
+     * Creates an engine with its own threads, named after engine, group and node. On a node with
+     * many groups, it uses that node's threads instead.
+     */
     public static <M> ReplicaEngine<M> withThreads(EngineSpec<M> spec, EngineContext context) {
         String name = spec.name() + "-" + context.group() + "-" + context.self();
-        return new ReplicaEngine<>(spec, context, new ThreadLanes(name));
+        return new ReplicaEngine<>(
+                spec,
+                context,
+                GroupHost.of(context).map(GroupHost::lanes).orElseGet(() -> new ThreadLanes(name)));
     }
 
     /** Creates an engine that runs on the given lanes, and closes them when it is closed. */
@@ -180,7 +196,16 @@ public final class ReplicaEngine<M> implements ConsensusEngine {
             return new ConsensusError.Overloaded(
                     "bytes of pending proposals", limits.pendingBytesMax());
         }
+        if (!proposalShare.tryAdd(bytes)) {
+            free(bytes);
+            return proposalShare.overloaded();
+        }
         return null;
+    }
+
+    private void release(int bytes) {
+        proposalShare.remove(bytes);
+        free(bytes);
     }
 
     private void free(int bytes) {
@@ -325,6 +350,8 @@ public final class ReplicaEngine<M> implements ConsensusEngine {
         running.stop();
         lanes.close();
         running.close();
+        proposalShare.close();
+        messageShare.close();
         if (log != null) {
             log.close();
         }
@@ -345,12 +372,19 @@ public final class ReplicaEngine<M> implements ConsensusEngine {
             return;
         }
         int bytes = envelope.payload().size();
-        if (unreadBytes.getAndAdd(bytes) > context.limits().pendingBytesMax()) {
+        if (unreadBytes.getAndAdd(bytes) > context.limits().pendingBytesMax()
+                || (bytes > UNCOUNTED_BYTES && !messageShare.tryAdd(bytes))) {
             unreadBytes.addAndGet(-bytes);
             counters.add(Count.MESSAGES_DROPPED);
             return;
         }
-        Runnable taken = () -> unreadBytes.addAndGet(-bytes);
+        Runnable taken =
+                () -> {
+                    unreadBytes.addAndGet(-bytes);
+                    if (bytes > UNCOUNTED_BYTES) {
+                        messageShare.remove(bytes);
+                    }
+                };
         if (envelope.kind() != HostMessages.MESSAGE) {
             running.received(envelope, taken);
             return;
@@ -369,6 +403,10 @@ public final class ReplicaEngine<M> implements ConsensusEngine {
 
     private void publish(EngineEvent event) {
         counters.add(event.kind());
+        if (event.kind() == EngineEvent.Kind.FAILED) {
+            // A failed replica drops its messages unread.
+            messageShare.close();
+        }
         for (EngineListener listener : listeners) {
             try {
                 listener.onEvent(event);

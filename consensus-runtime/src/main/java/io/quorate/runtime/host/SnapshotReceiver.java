@@ -108,6 +108,15 @@ final class SnapshotReceiver {
                 && (awaitsDisk(transfer) || timer.silentNanos(lanes.nanoTime()) < STALLED_NANOS);
     }
 
+    boolean isIdle() {
+        return incoming == null;
+    }
+
+    /** Whether a transfer has bytes left to fetch. */
+    boolean isFetching() {
+        return incoming != null && !incoming.complete;
+    }
+
     private static boolean awaitsDisk(Incoming transfer) {
         return !transfer.open || transfer.paused || transfer.complete;
     }

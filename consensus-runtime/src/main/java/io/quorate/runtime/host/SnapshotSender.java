@@ -81,6 +81,7 @@ final class SnapshotSender<M> {
     private final Outbox<M> outbox;
     private final int chunkBytes;
     private final Loop<M> loop;
+    private final Permits.Holder permit;
     private final Map<NodeId, Outgoing> transfers = new TreeMap<>();
 
     /** When each peer was last sent an offer, until the next one is due. */
@@ -93,7 +94,13 @@ final class SnapshotSender<M> {
     private OptionalLong brokenNanos = OptionalLong.empty();
 
     SnapshotSender(
-            SnapshotStore store, Lanes lanes, Outbox<M> outbox, int payloadBytesMax, Loop<M> loop) {
+            SnapshotStore store,
+            Lanes lanes,
+            Outbox<M> outbox,
+            int payloadBytesMax,
+            Loop<M> loop,
+            Permits.Holder permit) {
+        this.permit = permit;
         this.store = store;
         this.lanes = lanes;
         this.outbox = outbox;
@@ -120,7 +127,7 @@ final class SnapshotSender<M> {
      */
     private void offerIfDue(NodeId to, Outgoing outgoing) {
 
-        if (outgoing.stream == null && isCurrent(outgoing.snapshot)) {
+        if (outgoing.stream == null && isCurrent(outgoing.snapshot) && permit.tryAcquire()) {
             outgoing.stream = open(outgoing.snapshot);
             if (store.isExporting()) {
                 outgoing.timer.onProgress(lanes.nanoTime());
@@ -162,6 +169,10 @@ final class SnapshotSender<M> {
     boolean isFetched() {
         return !transfers.isEmpty()
                 && transfers.values().stream().anyMatch(outgoing -> outgoing.fetching);
+    }
+
+    boolean isIdle() {
+        return transfers.isEmpty() && brokenNanos.isEmpty();
     }
 
     /** Called when a new snapshot replaces the current one, which cancels its export. */

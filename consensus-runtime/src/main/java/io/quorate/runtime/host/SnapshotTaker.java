@@ -54,6 +54,7 @@ final class SnapshotTaker {
     private final SnapshotStore store;
     private final Lanes lanes;
     private final Host host;
+    private final Permits.Holder permit;
     private final List<CompletableFuture<Long>> waiting = new ArrayList<>();
     private boolean busy;
     private @Nullable SnapshotInfo current;
@@ -64,7 +65,13 @@ final class SnapshotTaker {
     private volatile @Nullable StateSnapshot held;
     private volatile boolean closed;
 
-    SnapshotTaker(StateMachine stateMachine, SnapshotStore store, Lanes lanes, Host host) {
+    SnapshotTaker(
+            StateMachine stateMachine,
+            SnapshotStore store,
+            Lanes lanes,
+            Host host,
+            Permits.Holder permit) {
+        this.permit = permit;
         this.stateMachine = stateMachine;
         this.store = store;
         this.lanes = lanes;
@@ -109,7 +116,16 @@ final class SnapshotTaker {
         }
         if (!busy) {
             busy = true;
-            lanes.apply(this::prepare);
+            lanes.apply(this::prepareWithPermit);
+        }
+    }
+
+    /**
+     * Asks on the apply lane, so that a state machine that is far behind holds no permit meanwhile.
+     */
+    private void prepareWithPermit() {
+        if (permit.acquireOrQueue(() -> lanes.apply(this::prepare))) {
+            prepare();
         }
     }
 
@@ -230,12 +246,14 @@ final class SnapshotTaker {
 
     private void failed(ConsensusError why) {
         busy = false;
+        permit.release();
         host.snapshotFailed(why);
         refuseAll(why);
     }
 
     private void done(long position) {
         busy = false;
+        permit.release();
         takeWaiting().forEach(outcome -> outcome.complete(position));
     }
 
@@ -253,6 +271,7 @@ final class SnapshotTaker {
     /** Cancels the snapshot that is being written. May be called on any thread. */
     void stop() {
         closed = true;
+        permit.close();
     }
 
     /** Closes a captured state that was never written. Call it after the lanes are closed. */

@@ -43,6 +43,8 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
     private final SnapshotTaker taker;
     private final SnapshotSender<M> sender;
     private final SnapshotReceiver receiver;
+    private final Permits.Holder receiving;
+    private final Permits.Holder sending;
     private final List<AcceptedOffer> accepted = new ArrayList<>();
     private final SnapshotSchedule schedule = new SnapshotSchedule();
 
@@ -68,10 +70,15 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
         this.pipeline = pipeline;
         this.loop = loop;
         this.store = context.storage().snapshots(context.group());
-        this.taker = new SnapshotTaker(context.stateMachine(), store, lanes, this);
+        NodeBudget budget = NodeBudget.of(context);
+        this.receiving = budget.toReceiveSnapshots();
+        this.sending = budget.toSendSnapshots();
+        this.taker =
+                new SnapshotTaker(
+                        context.stateMachine(), store, lanes, this, budget.toTakeSnapshots());
         this.sender =
                 new SnapshotSender<>(
-                        store, lanes, outbox, context.transport().payloadBytesMax(), loop);
+                        store, lanes, outbox, context.transport().payloadBytesMax(), loop, sending);
         this.receiver = new SnapshotReceiver(context.stateMachine(), store, lanes, outbox, this);
     }
 
@@ -124,10 +131,20 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
             }
 
             @Override
+            public boolean isRequest() {
+                return false;
+            }
+
+            @Override
             public void refuse(ConsensusError why) {
                 outcome.completeExceptionally(why.asException());
             }
         };
+    }
+
+    /** Whether nothing here needs ticks. A snapshot that is being taken needs none. */
+    boolean isIdle() {
+        return !wanted && sender.isIdle() && receiver.isIdle();
     }
 
     void onTick(long nowNanos) {
@@ -151,6 +168,7 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
         }
         accepted.forEach(offer -> receiver.accept(offer.from(), offer.snapshot()));
         accepted.clear();
+        releaseUnusedPermits();
         schedule.logIs(logBytes);
         boolean isFetched = sender.isFetched();
         fetchedFromBytes = isFetched ? fetchedFromBytes : logBytes;
@@ -165,6 +183,15 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
             wanted = false;
             schedule.restart();
             taker.take(null);
+        }
+    }
+
+    private void releaseUnusedPermits() {
+        if (!receiver.isFetching()) {
+            receiving.release();
+        }
+        if (sender.isIdle()) {
+            sending.release();
         }
     }
 
@@ -215,7 +242,7 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
     }
 
     private void offered(NodeId from, M announcement, SnapshotInfo snapshot) {
-        if (receiver.isBusyWithOther(from)) {
+        if (receiver.isBusyWithOther(from) || (receiver.isIdle() && !receiving.tryAcquire())) {
             receiver.decline(from, snapshot.position());
             return;
         }
@@ -290,6 +317,8 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
     /** Cancels snapshots and fails their requests, because the replica has failed or is closed. */
     void refuseAll(ConsensusError why) {
         accepted.clear();
+        receiving.close();
+        sending.close();
         taker.stop();
         taker.refuseAll(why);
     }

@@ -29,6 +29,8 @@ final class Ticks {
 
     private long armedNanos;
 
+    private boolean isSuspended;
+
     /**
      * @param wake starts a batch on the loop lane, which delivers the due ticks
      */
@@ -38,7 +40,14 @@ final class Ticks {
         this.wake = wake;
     }
 
+    /** Stops all ticks until the next {@link #begin}. Their time does not count. */
+    synchronized void suspend() {
+        isSuspended = true;
+        armed = false;
+    }
+
     synchronized void begin() {
+        isSuspended = false;
         newestNanos = lanes.nanoTime();
         sleep(0);
     }
@@ -48,6 +57,9 @@ final class Ticks {
      * dequeued.
      */
     synchronized long due() {
+        if (isSuspended) {
+            return 0;
+        }
         long now = lanes.nanoTime();
         long passed = (now - newestNanos) / tickNanos;
         if (passed > ahead) {
@@ -66,7 +78,7 @@ final class Ticks {
     synchronized void sleep(long quiet) {
         ahead = quiet + 1;
         long end = end();
-        if (!armed || armedNanos - end > 0) {
+        if (!isSuspended && (!armed || armedNanos - end > 0)) {
             arm(end);
         }
     }

@@ -16,10 +16,20 @@ interface Work {
      */
     void refuse(ConsensusError why);
 
+    /** Whether the work is a request that the core needs its peers for. */
+    default boolean isRequest() {
+        return true;
+    }
+
     /** Work that no caller waits for, so it can be dropped silently. */
     @FunctionalInterface
     interface Notice extends Work {
         @Override
         default void refuse(ConsensusError why) {}
+
+        @Override
+        default boolean isRequest() {
+            return false;
+        }
     }
 }

@@ -17,10 +17,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fetches what the {@link RepairPlan} of one log is missing. It searches the logs of all peers for
- * the missing commands. If no peer has them, it fetches a snapshot that covers them.
+ * Fetches what one log is missing. It searches the logs of all peers for the missing commands. If
+ * no peer has them, it fetches a snapshot that covers them.
  */
-final class PeerSearch {
+final class PeerSearch<P extends Missing> {
 
     private static final long RETRY_NANOS = 300_000_000L;
 
@@ -59,7 +59,7 @@ final class PeerSearch {
         }
     }
 
-    private final RepairPlan plan;
+    private final P plan;
     private final RepairLink link;
     private final Consumer<String> progress;
     private final TransferTimer timer;
@@ -68,7 +68,7 @@ final class PeerSearch {
     private String fetchedSnapshot = "";
     private long progressNanos;
 
-    PeerSearch(RepairPlan plan, RepairLink link, List<NodeId> peers, Consumer<String> progress) {
+    PeerSearch(P plan, RepairLink link, List<NodeId> peers, Consumer<String> progress) {
         this.plan = plan;
         this.link = link;
         this.progress = progress;
@@ -81,7 +81,7 @@ final class PeerSearch {
         }
     }
 
-    RepairPlan plan() {
+    P plan() {
         return plan;
     }
 

@@ -7,16 +7,20 @@ import io.quorate.api.ConsensusException;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.runtime.storage.DamagedStorage;
+import io.quorate.runtime.storage.Holdings;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * Repairs a damaged storage before any engine runs on it. During the repair, the node only
@@ -27,12 +31,18 @@ public final class Repair implements AutoCloseable {
 
     private static final long TICK_NANOS = 100_000_000L;
     private static final long REPORT_NANOS = 10_000_000_000L;
+    private static final int SOURCES_NAMED = 8;
 
     private final DamagedStorage storage;
+
+    /** Empty for a storage of one group. */
+    private final Optional<LogDirectory> directory;
+
+    private final Holdings holdings;
     private final RepairLink link;
     private final RepairSource source;
     private final Consumer<String> progress;
-    private final List<PeerSearch> searches = new ArrayList<>();
+    private final List<PeerSearch<RepairPlan>> searches = new ArrayList<>();
     private final CompletableFuture<Optional<String>> outcome = new CompletableFuture<>();
     private long reportNanos;
 
@@ -41,10 +51,25 @@ public final class Repair implements AutoCloseable {
      *     "asks its peers for ..."
      */
     public Repair(DamagedStorage storage, RepairLink link, Consumer<String> progress) {
+        this(storage, Optional.empty(), link, progress);
+    }
+
+    /**
+     * As {@link #Repair(DamagedStorage, RepairLink, Consumer)}, for a shared storage if there is a
+     * directory.
+     */
+    public Repair(
+            DamagedStorage storage,
+            Optional<LogDirectory> directory,
+            RepairLink link,
+            Consumer<String> progress) {
         this.storage = storage;
+        this.directory = directory;
+        this.holdings =
+                directory.<Holdings>map(logs -> new NamedHoldings(storage, logs)).orElse(storage);
         this.link = link;
         this.progress = progress;
-        this.source = new RepairSource(storage, link);
+        this.source = new RepairSource(holdings, link);
     }
 
     /**
@@ -66,19 +91,22 @@ public final class Repair implements AutoCloseable {
             source.withholdSnapshots();
         }
         List<RepairPlan> plans = new ArrayList<>();
-        storage.formats()
+        holdings.formats()
                 .forEach(
                         (log, format) ->
                                 plans.add(
                                         new RepairPlan(
                                                 storage,
                                                 log,
+                                                directory
+                                                        .map(logs -> logs.stored(log).orElseThrow())
+                                                        .orElse(log),
                                                 format,
                                                 needsSnapshot(log, applied.orElse(0)))));
         List<Member> newestFirst = new ArrayList<>(configured);
         plans.forEach(plan -> newestFirst.addAll(0, plan.members()));
         List<NodeId> peers = link.connect(newestFirst);
-        plans.forEach(plan -> searches.add(new PeerSearch(plan, link, peers, progress)));
+        plans.forEach(plan -> searches.add(new PeerSearch<>(plan, link, peers, progress)));
         Optional<RepairPlan> open = incomplete().map(PeerSearch::plan);
         if (open.isEmpty() && !storage.has(damage)) {
             throw damage.asException();
@@ -99,6 +127,11 @@ public final class Repair implements AutoCloseable {
      * the state, and no later generation has a non-empty snapshot.
      */
     private boolean needsSnapshot(int log, long applied) {
+        if (directory.isPresent()) {
+            // Each group replaces a damaged snapshot when it is opened, and the others need not
+            // wait.
+            return false;
+        }
         boolean hasNewer =
                 storage.formats().tailMap(log + 1).keySet().stream()
                         .flatMap(later -> storage.snapshots(later).current().stream())
@@ -110,7 +143,7 @@ public final class Repair implements AutoCloseable {
                         .isPresent();
     }
 
-    private Optional<PeerSearch> incomplete() {
+    private Optional<PeerSearch<RepairPlan>> incomplete() {
         return searches.stream().filter(search -> !search.plan().isComplete()).findFirst();
     }
 
@@ -124,7 +157,7 @@ public final class Repair implements AutoCloseable {
 
     private void receive(NodeId from, RepairMessage message) throws IOException {
         source.respond(from, message);
-        for (PeerSearch search : searches) {
+        for (PeerSearch<RepairPlan> search : searches) {
             search.receive(from, message);
         }
     }
@@ -181,26 +214,32 @@ public final class Repair implements AutoCloseable {
 
     private void finish() throws IOException {
         Map<Integer, RepairPlan> plans = new TreeMap<>();
-        List<String> fetched = new ArrayList<>();
-        for (PeerSearch search : searches) {
+        Set<String> fetched = new LinkedHashSet<>();
+        for (PeerSearch<RepairPlan> search : searches) {
             check(
                     !search.isFetchingSnapshot(),
                     "log %d is rewritten while a snapshot for it is being fetched",
                     search.plan().log());
-            plans.put(search.plan().log(), search.plan());
+            plans.put(search.plan().storedLog(), search.plan());
             fetched.addAll(search.fetched());
         }
         check(
-                plans.keySet().equals(storage.formats().keySet()),
+                plans.size() == holdings.formats().size(),
                 "logs %s are in use, but only %s would keep their records",
-                storage.formats().keySet(),
+                holdings.formats().keySet(),
                 plans.keySet());
-        storage.replace(plans);
+        if (directory.isPresent()) {
+            storage.replace(plans, directory.get()::isKept);
+        } else {
+            storage.replace(plans);
+        }
         outcome.complete(
                 Optional.of(
                         fetched.isEmpty()
                                 ? "the node's own files"
-                                : String.join(" and ", fetched)));
+                                : fetched.stream()
+                                        .limit(SOURCES_NAMED)
+                                        .collect(Collectors.joining(" and "))));
     }
 
     /** Closes the link's lanes. The storage and the transport stay open. */

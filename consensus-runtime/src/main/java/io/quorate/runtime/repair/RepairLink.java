@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
+import java.util.function.IntUnaryOperator;
 
 /**
  * Sends and receives {@link RepairMessage}s in the reserved group {@link ReservedGroups#REPAIR}.
@@ -32,12 +33,27 @@ public final class RepairLink {
     private final NodeId self;
     private final Transport transport;
     private final Lanes lanes;
+    private final IntUnaryOperator tags;
     private final AtomicInteger unread = new AtomicInteger();
 
     /**
      * @param lanes lanes that only the repair uses, because it blocks the loop lane on disk I/O
      */
     public RepairLink(ClusterId cluster, NodeId self, Transport transport, Lanes lanes) {
+        this(cluster, self, transport, lanes, log -> 0);
+    }
+
+    /**
+     * A link that drops the messages about a log with another {@link LogDirectory#tag}. The tag
+     * travels as the envelope's generation.
+     */
+    public RepairLink(
+            ClusterId cluster,
+            NodeId self,
+            Transport transport,
+            Lanes lanes,
+            IntUnaryOperator tags) {
+        this.tags = tags;
         this.cluster = cluster;
         this.self = self;
         this.transport = transport;
@@ -90,6 +106,7 @@ public final class RepairLink {
     private void read(Envelope envelope, BiConsumer<NodeId, RepairMessage> receiver) {
         unread.decrementAndGet();
         RepairCodec.decode(envelope.payload())
+                .filter(message -> tags.applyAsInt(message.log()) == envelope.generation())
                 .ifPresent(message -> receiver.accept(envelope.from(), message));
     }
 
@@ -99,7 +116,7 @@ public final class RepairLink {
                 new Envelope(
                         cluster,
                         ReservedGroups.REPAIR,
-                        0,
+                        tags.applyAsInt(message.log()),
                         self,
                         to,
                         0,

@@ -24,7 +24,7 @@ import java.util.TreeSet;
  * local record, or a peer. The plan starts from the records' outlines, which are the records
  * without their commands (see {@link LogFormat}).
  */
-final class RepairPlan implements DamagedStorage.Replacement {
+final class RepairPlan implements DamagedStorage.Replacement, Missing {
 
     private static final int RUNS_MAX = 1_024;
 
@@ -32,7 +32,11 @@ final class RepairPlan implements DamagedStorage.Replacement {
     private record Fetched(long offset, int size, int checksum) {}
 
     private final DamagedStorage storage;
+    private final int name;
+
+    /** The storage's number for the log. */
     private final int log;
+
     private final LogFormat format;
     private final boolean needsSnapshot;
     private final Map<CommandId, Long> intactLsns = new HashMap<>();
@@ -44,8 +48,9 @@ final class RepairPlan implements DamagedStorage.Replacement {
     /**
      * @param needsSnapshot whether the state machine will be restored from this log's snapshot
      */
-    RepairPlan(DamagedStorage storage, int log, LogFormat format, boolean needsSnapshot) {
+    RepairPlan(DamagedStorage storage, int name, int log, LogFormat format, boolean needsSnapshot) {
         this.storage = storage;
+        this.name = name;
         this.log = log;
         this.format = format;
         this.needsSnapshot = needsSnapshot;
@@ -61,11 +66,17 @@ final class RepairPlan implements DamagedStorage.Replacement {
         replan();
     }
 
-    int log() {
+    @Override
+    public int log() {
+        return name;
+    }
+
+    int storedLog() {
         return log;
     }
 
-    SnapshotStore snapshots() {
+    @Override
+    public SnapshotStore snapshots() {
         return storage.snapshots(log);
     }
 
@@ -91,7 +102,8 @@ final class RepairPlan implements DamagedStorage.Replacement {
      * Replans after a peer's snapshot, at {@link #snapshotMin} or later, has become the current
      * one.
      */
-    void onSnapshotFetched() {
+    @Override
+    public void onSnapshotFetched() {
 
         replan();
         long position = snapshots().current().orElseThrow().position();
@@ -116,16 +128,19 @@ final class RepairPlan implements DamagedStorage.Replacement {
                 .toList();
     }
 
-    boolean lacksSnapshot() {
+    @Override
+    public boolean lacksSnapshot() {
         return needsSnapshot && snapshots().isDamaged();
     }
 
-    boolean isComplete() {
+    @Override
+    public boolean isComplete() {
         return missing.isEmpty() && !lacksSnapshot();
     }
 
     /** The lowest position of a snapshot that would supply the missing data. */
-    long snapshotMin() {
+    @Override
+    public long snapshotMin() {
         check(!isComplete(), "a snapshot is wanted for log %d, which lacks nothing", log);
         return lacksSnapshot()
                 ? snapshots().current().orElseThrow().position()
@@ -133,7 +148,8 @@ final class RepairPlan implements DamagedStorage.Replacement {
     }
 
     /** The missing commands as ranges, limited to the first {@link #RUNS_MAX} ranges. */
-    List<RepairMessage.Run> missingRuns() {
+    @Override
+    public List<RepairMessage.Run> missingRuns() {
         ArrayDeque<RepairMessage.Run> runs = new ArrayDeque<>();
         for (CommandId id : missing) {
             RepairMessage.Run last = runs.peekLast();
@@ -152,7 +168,8 @@ final class RepairPlan implements DamagedStorage.Replacement {
     }
 
     /** Stores a command from a peer if it is missing, and returns whether it was. */
-    boolean take(CommandId id, Bytes command) throws IOException {
+    @Override
+    public boolean take(CommandId id, Bytes command) throws IOException {
         if (!missing.remove(id)) {
             return false;
         }
@@ -169,7 +186,8 @@ final class RepairPlan implements DamagedStorage.Replacement {
         return true;
     }
 
-    int fetchedCount() {
+    @Override
+    public int fetchedCount() {
         return fetched.size();
     }
 

@@ -48,7 +48,7 @@ final class RepairSource {
 
     /** Responds to a request for a log that is in use here, and ignores all other messages. */
     void respond(NodeId from, RepairMessage message) {
-        LogFormat format = holdings.formats().get(message.log());
+        LogFormat format = holdings.format(message.log()).orElse(null);
         if (format == null) {
             return;
         }

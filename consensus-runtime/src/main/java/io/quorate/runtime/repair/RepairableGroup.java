@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.UUID;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
@@ -171,18 +172,26 @@ public final class RepairableGroup {
                                 StoredEngines.read(storage.owner(), storage::note, group).first());
                 Repair repair = new Repair(storage, link(transport), progress)) {
             transport.start();
-            return repair.start(damage, applied, configured).toCompletableFuture().get();
+            return await(repair.start(damage, applied, configured), context);
         } catch (IOException e) {
-            throw failed(e);
+            throw failed(context, e);
+        }
+    }
+
+    /** Waits for the outcome of {@link Repair#start}, and throws as {@link #repair} does. */
+    public static Optional<String> await(
+            CompletionStage<Optional<String>> outcome, StorageContext context) {
+        try {
+            return outcome.toCompletableFuture().get();
         } catch (ExecutionException e) {
-            throw e.getCause() instanceof ConsensusException known ? known : failed(e);
+            throw e.getCause() instanceof ConsensusException known ? known : failed(context, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ConsensusException(new ConsensusError.Closed(), e);
         }
     }
 
-    private ConsensusException failed(Exception cause) {
+    private static ConsensusException failed(StorageContext context, Exception cause) {
         return new ConsensusException(
                 new ConsensusError.StorageFailed(
                         context.directory() + " cannot be repaired: " + cause),

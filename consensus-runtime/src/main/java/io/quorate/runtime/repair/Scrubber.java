@@ -9,19 +9,27 @@ import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore;
 import io.quorate.runtime.InvariantViolation;
 import io.quorate.runtime.storage.DiskFullException;
+import io.quorate.runtime.storage.Holdings;
 import io.quorate.runtime.storage.RepairableStorage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.file.FileSystemException;
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs in the background beside an engine. It scrubs the node's files for damage, replaces a
- * damaged snapshot with a new one, and serves commands and snapshots to damaged peers.
+ * Runs in the background beside the engines of a storage. It scrubs the node's files for damage,
+ * replaces a damaged snapshot with a new one, and serves commands and snapshots to damaged peers.
  */
 public final class Scrubber implements AutoCloseable {
 
@@ -46,6 +54,11 @@ public final class Scrubber implements AutoCloseable {
 
         /** Proposes a no-op command. */
         void proposeBlank();
+
+        /** As {@link #proposeBlank()}, to the group that writes a log. */
+        default void proposeBlank(int log) {
+            proposeBlank();
+        }
 
         /**
          * Reports that the log is damaged. From now on the node must not respond to clients or
@@ -72,7 +85,15 @@ public final class Scrubber implements AutoCloseable {
     public record Pace(Duration tick, double share) {}
 
     private final RepairableStorage storage;
-    private final ConsensusEngine engine;
+    private final Holdings holdings;
+    private final IntFunction<Optional<ConsensusEngine>> engines;
+
+    /** The engine of a storage of one group. */
+    private final Optional<ConsensusEngine> onlyEngine;
+
+    /** The snapshots that are being fetched, and the callers that wait for them. */
+    private final Map<PeerSearch<?>, CompletableFuture<Void>> fetches = new LinkedHashMap<>();
+
     private final RepairLink link;
     private final Pace pace;
     private final Owner owner;
@@ -90,12 +111,47 @@ public final class Scrubber implements AutoCloseable {
             RepairLink link,
             Pace pace,
             Owner owner) {
+        this(storage, storage, log -> Optional.of(engine), Optional.of(engine), link, pace, owner);
+    }
+
+    /**
+     * Creates a scrubber for a shared storage.
+     *
+     * @param engines the running engine of a log, by the log's name
+     */
+    public Scrubber(
+            RepairableStorage storage,
+            LogDirectory directory,
+            IntFunction<Optional<ConsensusEngine>> engines,
+            RepairLink link,
+            Pace pace,
+            Owner owner) {
+        this(
+                storage,
+                new NamedHoldings(storage, directory),
+                engines,
+                Optional.empty(),
+                link,
+                pace,
+                owner);
+    }
+
+    private Scrubber(
+            RepairableStorage storage,
+            Holdings holdings,
+            IntFunction<Optional<ConsensusEngine>> engines,
+            Optional<ConsensusEngine> onlyEngine,
+            RepairLink link,
+            Pace pace,
+            Owner owner) {
         this.storage = storage;
-        this.engine = engine;
+        this.holdings = holdings;
+        this.engines = engines;
+        this.onlyEngine = onlyEngine;
         this.link = link;
         this.pace = pace;
         this.owner = owner;
-        this.source = new RepairSource(storage, link);
+        this.source = new RepairSource(holdings, link);
     }
 
     /** Starts scrubbing and serving peers. Call it after the engine has started. */
@@ -113,20 +169,23 @@ public final class Scrubber implements AutoCloseable {
     private void receive(NodeId from, RepairMessage message) {
         try {
             source.respond(from, message);
+            advanceFetches(search -> search.receive(from, message));
         } catch (InvariantViolation e) {
             stop(new ConsensusError.InvariantBroken(e.toString()));
             return;
         }
         if (message instanceof RepairMessage.Search search
                 && search.fromLsn() == 0
-                && storage.formats().containsKey(search.log())
+                && holdings.format(search.log()).isPresent()
                 && search.snapshotMin() > intactSnapshotPosition(search.log())) {
-            reachSnapshotAt(search.snapshotMin());
+            engines.apply(search.log())
+                    .ifPresent(
+                            engine -> reachSnapshotAt(search.snapshotMin(), engine, search.log()));
         }
     }
 
     private long intactSnapshotPosition(int log) {
-        SnapshotStore store = storage.snapshots(log);
+        SnapshotStore store = holdings.snapshots(log);
         return store.isDamaged() ? 0 : store.current().map(SnapshotInfo::position).orElse(0L);
     }
 
@@ -135,15 +194,58 @@ public final class Scrubber implements AutoCloseable {
      * had the command at this position, the leader fills the position with no-ops, so that the lost
      * command no longer matters.
      */
-    private void reachSnapshotAt(long position) {
+    private void reachSnapshotAt(long position, ConsensusEngine engine, int log) {
         EngineStatus status = engine.status();
         if (status.applied() >= position) {
             engine.snapshot();
         } else if (status.leading()) {
             for (long left = Math.min(BLANKS_MAX, position - status.decided()); left > 0; left--) {
-                owner.proposeBlank();
+                owner.proposeBlank(log);
             }
         }
+    }
+
+    /**
+     * Replaces the damaged snapshot of a log that no engine uses by a peer's. Cancelling the result
+     * ends the search.
+     */
+    public CompletableFuture<Void> fetchSnapshot(
+            int log, List<NodeId> peers, Consumer<String> progress) {
+        CompletableFuture<Void> fetched = new CompletableFuture<>();
+        link.lanes()
+                .loop(
+                        () -> {
+                            fetches.put(
+                                    new PeerSearch<>(
+                                            new DamagedSnapshot(log, holdings.snapshots(log)),
+                                            link,
+                                            peers,
+                                            progress),
+                                    fetched);
+                            advanceFetches(search -> {});
+                        });
+        return fetched;
+    }
+
+    private interface FetchStep {
+        void run(PeerSearch<?> search) throws IOException;
+    }
+
+    private void advanceFetches(FetchStep step) {
+        fetches.values().removeIf(CompletableFuture::isDone);
+        new LinkedHashMap<>(fetches)
+                .forEach(
+                        (search, fetched) -> {
+                            try {
+                                step.run(search);
+                                search.advance();
+                                if (search.plan().isComplete()) {
+                                    fetched.complete(null);
+                                }
+                            } catch (IOException e) {
+                                fetched.completeExceptionally(e);
+                            }
+                        });
     }
 
     private void tick() {
@@ -160,6 +262,7 @@ public final class Scrubber implements AutoCloseable {
             return;
         }
         source.releaseIdle();
+        advanceFetches(search -> {});
         if (hasFoundDamage) {
             return;
         }
@@ -191,7 +294,8 @@ public final class Scrubber implements AutoCloseable {
             hasFoundDamage = true;
             link.lanes().loopAfter(LAST_SNAPSHOT_NANOS, () -> stop(e.error()));
             owner.withdraw(e.error());
-            stopAfterSnapshot(e.error(), -1);
+            onlyEngine.ifPresentOrElse(
+                    engine -> stopAfterSnapshot(engine, e.error(), -1), () -> stop(e.error()));
         } catch (DiskFullException | FileSystemException | ClosedChannelException e) {
             LOG.warn("the scrub skips a file: {}", e.toString());
         } catch (IOException e) {
@@ -205,7 +309,7 @@ public final class Scrubber implements AutoCloseable {
      * repair then needs no peer for commands that were applied. One snapshot is not enough: it may
      * have started earlier, or commands in flight may be applied after it.
      */
-    private void stopAfterSnapshot(ConsensusError why, long before) {
+    private void stopAfterSnapshot(ConsensusEngine engine, ConsensusError why, long before) {
         engine.snapshot()
                 .whenComplete(
                         (position, failure) ->
@@ -213,7 +317,7 @@ public final class Scrubber implements AutoCloseable {
                                         .loop(
                                                 () -> {
                                                     if (failure == null && position > before) {
-                                                        stopAfterSnapshot(why, position);
+                                                        stopAfterSnapshot(engine, why, position);
                                                     } else {
                                                         stop(why);
                                                     }
@@ -226,13 +330,19 @@ public final class Scrubber implements AutoCloseable {
     }
 
     private void replaceDamagedSnapshot() {
-        if (storage.formats().keySet().stream()
-                .anyMatch(log -> storage.snapshots(log).isDamaged())) {
+        List<Integer> damaged =
+                holdings.formats().keySet().stream()
+                        .filter(log -> holdings.snapshots(log).isDamaged())
+                        .toList();
+        if (!damaged.isEmpty()) {
             if (damagedTicks == 0) {
                 LOG.warn("the snapshot is damaged or missing, so another one is taken");
             }
             if (damagedTicks++ % SNAPSHOT_PAUSE_TICKS == 0) {
-                engine.snapshot();
+                damaged.stream()
+                        .flatMap(log -> engines.apply(log).stream())
+                        .distinct()
+                        .forEach(ConsensusEngine::snapshot);
             }
         } else if (damagedTicks > 0) {
             damagedTicks = 0;
@@ -245,5 +355,10 @@ public final class Scrubber implements AutoCloseable {
     public void close() {
         link.close();
         source.close();
+        fetches.values()
+                .forEach(
+                        fetched ->
+                                fetched.completeExceptionally(
+                                        new ConsensusError.Closed().asException()));
     }
 }

@@ -48,6 +48,11 @@ public final class HostedReplicaRuntime implements ReplicaRuntime {
                                         context.node()));
     }
 
+    @Override
+    public Node startNode(NodePlan plan) {
+        return new NodeStart(plan).start();
+    }
+
     /**
      * Empty for a third-party factory: it may keep more logs in the storage, which a repair would
      * drop.

@@ -139,6 +139,11 @@ final class PeerClocks {
         return lacksRows.containsKey(node);
     }
 
+    /** Whether a member may run a build without sessions. No such build hosts many groups. */
+    boolean mayLackSessions(NodeId node) {
+        return !hasAnswered(node) && context.host().isEmpty();
+    }
+
     /** Whether a node has reported a state that survives restarts, but cannot store sessions. */
     boolean lacksRows(NodeId node) {
         return lacksRows.getOrDefault(node, false);

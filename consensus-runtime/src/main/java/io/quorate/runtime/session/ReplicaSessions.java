@@ -14,6 +14,7 @@ import io.quorate.api.StateMachine;
 import io.quorate.api.SubmitLimits;
 import io.quorate.api.session.ClockReadings;
 import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.host.NodeBudget;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -131,7 +132,12 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
                         engine,
                         proposer,
                         new Submitter(
-                                route, lanes, context.limits(), limits.timeout(), context.seed()),
+                                route,
+                                lanes,
+                                context.limits(),
+                                limits.timeout(),
+                                context.seed(),
+                                NodeBudget.of(context).requests().open()),
                         new ReadRetries(
                                 engine,
                                 lanes,

@@ -95,7 +95,7 @@ final class SessionProposer {
                             + id
                             + " survives restarts, so submit needs it to be a DurableStateMachine");
         }
-        if (!clocks.hasAnswered(id)
+        if (clocks.mayLackSessions(id)
                 && (deduplicator.hasPlainCommands() || clocks.connected().contains(id))) {
             return Optional.of(
                     "the group's first submit or election needs every member, and node "

@@ -5,6 +5,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineLimits;
 import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.host.MemoryBudget;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -36,6 +37,7 @@ final class Submitter {
     private final Route route;
     private final Lanes lanes;
     private final EngineLimits limits;
+    private final MemoryBudget.Share memory;
     private final Duration timeout;
     private final long sessionTimeoutMillis;
     private final Deduplicator.Listener onOutcome = this::onOutcome;
@@ -60,7 +62,14 @@ final class Submitter {
     /**
      * @param boot a random number that differs between boots
      */
-    Submitter(Route route, Lanes lanes, EngineLimits limits, Duration timeout, long boot) {
+    Submitter(
+            Route route,
+            Lanes lanes,
+            EngineLimits limits,
+            Duration timeout,
+            long boot,
+            MemoryBudget.Share memory) {
+        this.memory = memory;
         this.route = route;
         this.lanes = lanes;
         this.limits = limits;
@@ -81,7 +90,7 @@ final class Submitter {
         Route.View view = route.view(now);
         List<Runnable> actions = new ArrayList<>(1);
         synchronized (this) {
-            ConsensusError error = refusalOf(command, view);
+            ConsensusError error = admit(command, view);
             if (error != null) {
                 return CompletableFuture.failedFuture(error.asException());
             }
@@ -95,7 +104,8 @@ final class Submitter {
         return submission.result();
     }
 
-    private @Nullable ConsensusError refusalOf(Bytes command, Route.View view) {
+    /** Why a command is refused; null if its memory is reserved. */
+    private @Nullable ConsensusError admit(Bytes command, Route.View view) {
         if (refusal != null) {
             return refusal;
         }
@@ -107,7 +117,10 @@ final class Submitter {
             return new ConsensusError.Overloaded(
                     "the size of submitted commands", limits.pendingBytesMax());
         }
-        return view.failure().orElse(null);
+        if (view.failure().isPresent()) {
+            return view.failure().get();
+        }
+        return memory.tryAdd(command.size()) ? null : memory.overloaded();
     }
 
     private void sendQueued(Route.View view, List<Runnable> actions) {
@@ -238,6 +251,7 @@ final class Submitter {
 
     private void complete(Submission submission, Runnable completion, List<Runnable> actions) {
         pending--;
+        memory.remove(submission.command().size());
         pendingBytes -= submission.command().size();
         actions.add(completion);
         if (pending == 0 && refusal != null) {

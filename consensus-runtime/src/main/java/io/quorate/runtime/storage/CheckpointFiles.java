@@ -4,6 +4,7 @@ import io.quorate.runtime.storage.CheckpointIndex.Copy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -82,11 +83,14 @@ final class CheckpointFiles {
                 == null;
     }
 
-    /** Removes the unreferenced copies that a crash has left behind. */
-    synchronized void removeUnused() throws IOException {
+    /**
+     * Removes those of the group's copies that are unreferenced, because a crash has left them
+     * behind.
+     */
+    synchronized void removeUnused(List<String> names) throws IOException {
         Set<String> used = uses.keySet().stream().map(this::name).collect(Collectors.toSet());
-        for (String name : disk.list()) {
-            if (groupOf(name).equals(Optional.of(group)) && !used.contains(name)) {
+        for (String name : names) {
+            if (!used.contains(name)) {
                 disk.remove(name);
             }
         }
@@ -94,10 +98,10 @@ final class CheckpointFiles {
 
     /** Reads all copies, and returns the name of the first that is damaged or missing. */
     Optional<String> firstDamaged(CheckpointIndex index) throws IOException {
-        Set<String> present = Set.copyOf(disk.list());
+
         for (Copy copy : index.copies()) {
             String name = name(copy.number());
-            if (!present.contains(name) || !isIntact(name, copy)) {
+            if (!disk.exists(name) || !isIntact(name, copy)) {
                 return Optional.of(name);
             }
         }

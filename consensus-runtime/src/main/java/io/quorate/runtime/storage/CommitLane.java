@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +49,15 @@ final class CommitLane {
 
     private volatile @Nullable ConsensusError failure;
 
-    private record Waiting(GroupLog log, long lsn, Bytes record) {
+    /** The logs with newly durable records, whose listeners have not been notified. */
+    private final Queue<GroupLog> advanced = new ConcurrentLinkedQueue<>();
+
+    private volatile long batches;
+
+    /**
+     * @param isCopy whether the record is durable already, in an older segment
+     */
+    private record Waiting(GroupLog log, long lsn, Bytes record, boolean isCopy) {
         int size() {
             return WalFormat.recordSize(record.size());
         }
@@ -66,6 +76,7 @@ final class CommitLane {
         this.writer = writer;
         this.batchBytesMax = batchBytesMax;
         this.afterCommit = afterCommit;
+        this.batches = writer.lastBatch();
     }
 
     @Nullable ConsensusError failure() {
@@ -89,7 +100,7 @@ final class CommitLane {
             Invariant.check(!closed, "records are appended to a closed log");
             long lsn = log.append(records);
             for (Bytes record : records) {
-                waiting.add(new Waiting(log, lsn++, record));
+                waiting.add(new Waiting(log, lsn++, record, false));
             }
             last = lsn - 1;
             schedule = !scheduled && !records.isEmpty();
@@ -99,6 +110,33 @@ final class CommitLane {
             executor.execute(this::run);
         }
         return last;
+    }
+
+    /** Queues a copy of a durable record, so that the record's segment can be removed. */
+    void copy(GroupLog log, long lsn, Bytes record) {
+        boolean schedule;
+        synchronized (this) {
+            if (failure != null || closed) {
+                return;
+            }
+            log.copyQueued();
+            waiting.add(new Waiting(log, lsn, record, true));
+            schedule = !scheduled;
+            scheduled = true;
+        }
+        if (schedule) {
+            executor.execute(this::run);
+        }
+    }
+
+    /** The next log whose listener must be notified; null if there is none. */
+    @Nullable GroupLog pollAdvanced() {
+        return advanced.poll();
+    }
+
+    /** The number of the last durable batch. */
+    long batches() {
+        return batches;
     }
 
     private void run() {
@@ -138,6 +176,20 @@ final class CommitLane {
     }
 
     /**
+     * Commits batches on the calling thread until a record is durable, the disk is full, or the log
+     * has failed.
+     */
+    void commitUpTo(GroupLog log, long lsn) {
+        boolean hasCommitted = false;
+        while (log.durableLsn() < lsn && commitOne()) {
+            hasCommitted = true;
+        }
+        if (hasCommitted) {
+            executor.execute(afterCommit);
+        }
+    }
+
+    /**
      * Commits one batch.
      *
      * @return whether there was one
@@ -172,11 +224,14 @@ final class CommitLane {
         }
         List<Waiting> batch = gatherBatch(first);
         for (Waiting next : batch) {
-            next.log.batched(next.lsn);
+            if (!next.isCopy) {
+                next.log.batched(next.lsn);
+            }
             writer.add(next.log, next.lsn, next.record);
         }
         long offset = writer.batchOffset() + WalFormat.BATCH_HEADER;
         long written = writer.commit();
+        batches = writer.lastBatch();
         long end = committed(batch, offset);
         Invariant.check(
                 end == written, "records are indexed up to byte %d, and end at %d", end, written);
@@ -228,10 +283,18 @@ final class CommitLane {
         while (from < batch.size()) {
             Waiting first = batch.get(from);
             int to = from + 1;
-            while (to < batch.size() && batch.get(to).log == first.log) {
-                to++;
+            if (first.isCopy) {
+                first.log.copied(first.lsn, writer.segment(), offset, first.record.size());
+                offset += first.size();
+            } else {
+                while (to < batch.size()
+                        && batch.get(to).log == first.log
+                        && !batch.get(to).isCopy) {
+                    to++;
+                }
+                offset = first.log.durable(first.lsn, to - from, writer.segment(), offset);
+                advanced.add(first.log);
             }
-            offset = first.log.durable(first.lsn, to - from, writer.segment(), offset);
             from = to;
         }
         return offset;

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** A storage that is opened for repair. No engine can use it. Used by one thread at a time. */
@@ -204,12 +205,25 @@ public final class DamagedStorage implements Holdings, AutoCloseable {
      * @param replacements the new records of each log that has a format, by log number
      */
     public void replace(Map<Integer, ? extends Replacement> replacements) throws IOException {
+        replace(replacements, log -> log >= formats().lastKey());
+    }
+
+    /**
+     * As {@link #replace(Map)}, for a shared storage.
+     *
+     * @param isKept whether a log without a replacement is still needed. It must hold no commands,
+     *     so that its outlines are its records
+     */
+    public void replace(Map<Integer, ? extends Replacement> replacements, IntPredicate isKept)
+            throws IOException {
 
         try (LogRewrite rewrite =
                 new LogRewrite(disk, manifest, redundancy, segmentBytes, survey.lastBatch())) {
             for (int log : survey.logs()) {
                 Replacement records =
-                        replacements.containsKey(log) ? replacements.get(log) : withoutEngine(log);
+                        replacements.containsKey(log)
+                                ? replacements.get(log)
+                                : withoutEngine(isKept.test(log) ? outlines(log) : List.of());
                 // Peers compare the last LSN with the one that they know, to detect an old copy.
                 long first = Math.max(1, lastLsn(log) - records.size() + 1);
                 rewrite.begin(log, first);
@@ -226,8 +240,7 @@ public final class DamagedStorage implements Holdings, AutoCloseable {
      * needs none. The log of a generation that has not started holds no commands, so its outlines
      * are its records.
      */
-    private Replacement withoutEngine(int log) {
-        List<Bytes> records = log < formats().lastKey() ? List.of() : outlines(log);
+    private static Replacement withoutEngine(List<Bytes> records) {
         return new Replacement() {
             @Override
             public int size() {

@@ -24,6 +24,11 @@ public interface Disk {
     /** The names of all files, in alphabetical order. */
     List<String> list() throws IOException;
 
+    /** Whether {@link #list} has this name. */
+    default boolean exists(String name) throws IOException {
+        return list().contains(name);
+    }
+
     /**
      * Renames a file atomically, replacing any file named {@code to}. Durable after {@link #sync}.
      */

@@ -77,6 +77,11 @@ public final class FileDisk implements Disk {
     }
 
     @Override
+    public boolean exists(String name) {
+        return Files.isRegularFile(path(name));
+    }
+
+    @Override
     public void rename(String from, String to) throws IOException {
         try {
             Files.move(

@@ -13,6 +13,7 @@ import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +32,10 @@ final class FileSnapshotStore implements SnapshotStore {
     private final Redundancy redundancy;
     private final CheckpointFiles files;
     private final List<String> leftovers = new ArrayList<>();
+
+    /** The checkpoint files that existed at the start. */
+    private final List<String> foundCopies = new ArrayList<>();
+
     private @Nullable PublishedSnapshot current;
     private @Nullable IncomingSnapshot reception;
     private volatile @Nullable SnapshotExport export;
@@ -63,9 +68,14 @@ final class FileSnapshotStore implements SnapshotStore {
     static TreeMap<Integer, FileSnapshotStore> openAll(Disk disk, Redundancy redundancy)
             throws IOException {
         TreeMap<Integer, TreeMap<Long, String>> names = new TreeMap<>();
+        Map<Integer, List<String>> copies = new HashMap<>();
         for (String name : disk.list()) {
             CheckpointFiles.groupOf(name)
-                    .ifPresent(group -> names.putIfAbsent(group, new TreeMap<>()));
+                    .ifPresent(
+                            group -> {
+                                names.putIfAbsent(group, new TreeMap<>());
+                                copies.computeIfAbsent(group, key -> new ArrayList<>()).add(name);
+                            });
             FileName.parse(name)
                     .ifPresent(
                             parsed ->
@@ -76,6 +86,7 @@ final class FileSnapshotStore implements SnapshotStore {
         try {
             for (Map.Entry<Integer, TreeMap<Long, String>> entry : names.entrySet()) {
                 FileSnapshotStore store = new FileSnapshotStore(disk, entry.getKey(), redundancy);
+                store.foundCopies.addAll(copies.getOrDefault(entry.getKey(), List.of()));
                 store.openNewest(entry.getValue());
                 stores.put(entry.getKey(), store);
             }
@@ -98,12 +109,8 @@ final class FileSnapshotStore implements SnapshotStore {
             return;
         }
         String name = newest.getValue();
-        DiskFile file = disk.open(name, false);
-        try {
+        try (DiskFile file = disk.open(name, false)) {
             current = check(file, name);
-        } catch (IOException | RuntimeException e) {
-            file.close();
-            throw e;
         }
         lastNumber = newest.getKey();
         leftovers.addAll(names.headMap(lastNumber).values());
@@ -126,7 +133,7 @@ final class FileSnapshotStore implements SnapshotStore {
         if (damagedCopy.isPresent() && !redundancy.isKept()) {
             throw corrupt(damagedCopy.get(), 0, "this file of a snapshot");
         }
-        return new PublishedSnapshot(disk, files, name, file, info, index);
+        return new PublishedSnapshot(disk, files, name, info, index);
     }
 
     private RuntimeException corrupt(String name, long offset, String what) {
@@ -141,7 +148,8 @@ final class FileSnapshotStore implements SnapshotStore {
             disk.remove(name);
         }
         leftovers.clear();
-        files.removeUnused();
+        files.removeUnused(foundCopies);
+        foundCopies.clear();
     }
 
     int group() {
@@ -320,16 +328,14 @@ final class FileSnapshotStore implements SnapshotStore {
         String name = nextName();
         redundancy.snapshotChanges(group);
         disk.rename(temporary, name);
-        DiskFile file;
         try {
             disk.sync();
-            file = disk.open(name, false);
         } catch (IOException e) {
             disk.remove(name);
             throw e;
         }
         PublishedSnapshot before = current;
-        current = new PublishedSnapshot(disk, files, name, file, info, index);
+        current = new PublishedSnapshot(disk, files, name, info, index);
         // The scrub may have found damage in a shared file while this snapshot was written.
         isDamaged &= before != null && !Collections.disjoint(before.copies(), current.copies());
         redundancy.snapshotIs(group, info);
@@ -471,8 +477,20 @@ final class FileSnapshotStore implements SnapshotStore {
             left.close();
         }
         closed = true;
-        if (current != null) {
-            current.release();
+    }
+
+    /** Closes the store, and removes its files, each as soon as nothing reads it. */
+    void destroy() throws IOException {
+        close();
+        redundancy.snapshotChanges(group);
+        disk.remove(SnapshotFormat.receptionName(group));
+        PublishedSnapshot last;
+        synchronized (this) {
+            last = current;
+            current = null;
+        }
+        if (last != null) {
+            last.replaced();
         }
     }
 }

@@ -30,6 +30,12 @@ final class GroupLog {
     /** The newest record that was added to a batch. Used only by the thread that writes batches. */
     private long batchedLsn;
 
+    /** The number of the newest segment with a record or a copy, released or not. */
+    private long newestSegment;
+
+    /** The copies that wait for their commit. */
+    private int pendingCopies;
+
     /**
      * Creates an empty log.
      *
@@ -82,6 +88,26 @@ final class GroupLog {
             durableLsn = lsn;
             batchedLsn = lsn;
         }
+    }
+
+    /** As {@link #recovered}, for a shared log, in which copies of records follow later records. */
+    synchronized void recoveredInAnyOrder(Segment segment, WalBatchReader.Item item) {
+        newestSegment = segment.number();
+        if (item.lsn() >= firstLsn) {
+            index.place(item.lsn(), segment, item.offset(), item.length());
+            lastLsn = Math.max(lastLsn, item.lsn());
+            durableLsn = lastLsn;
+            batchedLsn = lastLsn;
+        }
+    }
+
+    /**
+     * The first LSN that {@link #recoveredInAnyOrder} has not found, although it has found later
+     * ones; otherwise 0.
+     */
+    synchronized long gapAt() {
+        long missing = index.firstMissing(firstLsn);
+        return missing <= lastLsn ? missing : 0;
     }
 
     /** The last LSN found on disk, if later records are known to be missing; otherwise 0. */
@@ -164,8 +190,44 @@ final class GroupLog {
         }
         pending.subList(0, count).clear();
         durableLsn += count;
+        newestSegment = segment.number();
         check();
         return at;
+    }
+
+    /** Records that a copy of a record is queued for the end of the log. */
+    synchronized void copyQueued() {
+        pendingCopies++;
+    }
+
+    /** Moves a record to its durable copy, unless it was released meanwhile. */
+    synchronized void copied(long lsn, Segment segment, long offset, int length) {
+        pendingCopies--;
+        newestSegment = segment.number();
+        if (lsn >= firstLsn) {
+            index.place(lsn, segment, offset, length);
+        }
+        check();
+    }
+
+    synchronized boolean hasPendingCopies() {
+        return pendingCopies > 0;
+    }
+
+    /**
+     * Whether no segment from {@code first} on has a record of this log, or is about to get one.
+     */
+    synchronized boolean endsBefore(long first) {
+        return newestSegment < first && pendingCopies == 0 && pending.isEmpty();
+    }
+
+    /** The space that the durable records take that are not released. */
+    synchronized long bytes() {
+        return index.bytes();
+    }
+
+    synchronized List<RecordIndex.Extent> extentsIn(long segment) {
+        return index.extentsIn(segment);
     }
 
     /** The location of a durable record. */
@@ -187,8 +249,12 @@ final class GroupLog {
             return WalBatchReader.payload(entry, group, lsn);
         } catch (IOException e) {
             synchronized (this) {
-                // The record may have been released, and its segment removed, during the read.
+                // The record may have been released or copied, and its segment removed, during the
+                // read.
                 checkPresent(lsn);
+                if (!index.get(lsn).equals(entry)) {
+                    return read(lsn);
+                }
             }
             throw new ConsensusException(
                     new ConsensusError.StorageFailed(

@@ -16,6 +16,11 @@ public interface Holdings {
     /** The format of each log in use, by log number. */
     SortedMap<Integer, LogFormat> formats();
 
+    /** One of {@link #formats}. */
+    default Optional<LogFormat> format(int log) {
+        return Optional.ofNullable(formats().get(log));
+    }
+
     /** The LSN of the oldest record of a log. */
     long firstLsn(int log);
 

@@ -41,6 +41,9 @@ final class LogSurvey implements AutoCloseable {
      */
     private final Set<Long> unreadableTails = new HashSet<>();
 
+    /** The records of a shared log, in which copies follow later records, until all are read. */
+    private final TreeMap<Integer, TreeMap<Long, Surveyed>> unordered = new TreeMap<>();
+
     private SyncedMark.Mark end = SyncedMark.Mark.NONE;
     private boolean isLastIntact = true;
     private boolean isLastOutlined;
@@ -64,6 +67,8 @@ final class LogSurvey implements AutoCloseable {
             open(number);
             walk(number);
         }
+        unordered.values().forEach(log -> log.values().forEach(this::addInOrder));
+        unordered.clear();
         if (mark.isPresent()) {
             checkEnd(mark.get());
         } else if (isLastOutlined && isBlankAfterEnd()) {
@@ -110,7 +115,7 @@ final class LogSurvey implements AutoCloseable {
     }
 
     private void open(long number) throws IOException {
-        if (!disk.list().contains(WalFormat.segmentName(number))) {
+        if (!disk.exists(WalFormat.segmentName(number))) {
             return;
         }
         try {
@@ -201,8 +206,21 @@ final class LogSurvey implements AutoCloseable {
     }
 
     private void add(Surveyed record) {
-        WalBatchReader.Item item = record.item();
         isLastIntact = record.intactIn() != null;
+        if (manifest.isShared()) {
+            unordered
+                    .computeIfAbsent(record.item().group(), group -> new TreeMap<>())
+                    .merge(
+                            record.item().lsn(),
+                            record,
+                            (earlier, copy) -> copy.intactIn() == null ? earlier : copy);
+        } else {
+            addInOrder(record);
+        }
+    }
+
+    private void addInOrder(Surveyed record) {
+        WalBatchReader.Item item = record.item();
         if (item.lsn() < firstLsn(item.group())) {
             return;
         }

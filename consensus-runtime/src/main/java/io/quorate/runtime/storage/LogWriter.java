@@ -80,6 +80,11 @@ final class LogWriter {
         return active;
     }
 
+    /** The number of the last batch that was committed. */
+    long lastBatch() {
+        return number - 1;
+    }
+
     long batchOffset() {
         return at;
     }

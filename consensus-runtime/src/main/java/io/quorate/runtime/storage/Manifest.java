@@ -50,6 +50,11 @@ record Manifest(
         return new Manifest(identity, 1, 0, new TreeMap<>());
     }
 
+    /** Whether this is the log of a {@link SharedStorage}. */
+    boolean isShared() {
+        return identity.engine().equals(SharedStorage.OWNER);
+    }
+
     boolean contains(long segment) {
         return segment >= firstSegment && segment <= lastSegment;
     }
@@ -78,7 +83,13 @@ record Manifest(
                 "the log begins with segment %d, and is to begin with %d",
                 firstSegment,
                 first);
-        released.forEach((group, lsn) -> checkReleased(group, lsn, newReleased.get(group)));
+        // A shared log forgets a destroyed group once all its records are gone.
+        released.forEach(
+                (group, lsn) ->
+                        checkReleased(
+                                group,
+                                lsn,
+                                newReleased.getOrDefault(group, isShared() ? lsn : null)));
         return new Manifest(identity, first, lastSegment, newReleased);
     }
 

@@ -75,7 +75,7 @@ final class MetadataCopies {
         List<String> names = disk.list();
         for (String copy : names) {
             String name = copy.replace(PREFIX, "");
-            if (NoteFile.isName(name) && !names.contains(name)) {
+            if (NoteFile.isName(name) && !disk.exists(name)) {
                 throw new ConsensusError.Corrupt(
                                 disk.description() + "/" + name,
                                 0,

@@ -58,7 +58,7 @@ final class NoteFile {
      */
     static Optional<Bytes> read(Disk disk, UUID incarnation, int group) throws IOException {
         String name = name(group);
-        if (!disk.list().contains(name)) {
+        if (!disk.exists(name)) {
             return Optional.empty();
         }
         String where = disk.description() + "/" + name;

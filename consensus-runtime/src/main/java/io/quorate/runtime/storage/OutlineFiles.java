@@ -69,7 +69,7 @@ final class OutlineFiles {
     }
 
     private synchronized @Nullable DiskFile openIfExists(long segment) throws IOException {
-        return disk.list().contains(name(segment)) ? disk.open(name(segment), false) : null;
+        return disk.exists(name(segment)) ? disk.open(name(segment), false) : null;
     }
 
     /**

@@ -6,22 +6,28 @@ import io.quorate.runtime.Invariant;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The reference-counted file of the current snapshot, or of an older one that is still being read.
+ * The file of the current snapshot, or of an older one that is still being read. It is open only
+ * while it has readers, since a node may have thousands of snapshots.
  */
 final class PublishedSnapshot {
 
     private final Disk disk;
     private final String name;
-    private final DiskFile file;
+
     private final SnapshotInfo info;
     private final Optional<CheckpointIndex> index;
     private final CheckpointFiles files;
 
-    /** The number of readers, plus one while the snapshot is current. Guarded by this. */
-    private int uses = 1;
+    /** Guarded by this. */
+    private int readers;
+
+    /** Null without readers. Changed under the lock. */
+    private volatile @Nullable DiskFile file;
 
     /**
      * False once the snapshot is replaced, so that the last release deletes its files. Guarded by
@@ -34,12 +40,11 @@ final class PublishedSnapshot {
             Disk disk,
             CheckpointFiles files,
             String name,
-            DiskFile file,
             SnapshotInfo info,
             Optional<CheckpointIndex> index) {
         this.disk = disk;
         this.name = name;
-        this.file = file;
+
         this.info = info;
         this.index = index;
         this.files = files;
@@ -70,22 +75,23 @@ final class PublishedSnapshot {
     }
 
     synchronized void acquire() throws IOException {
-        if (uses == 0) {
-            throw new IOException("the snapshot at " + info.position() + " is no longer there");
+        if (readers == 0) {
+            if (!kept) {
+                throw new IOException("the snapshot at " + info.position() + " is no longer there");
+            }
+            file = disk.open(name, false);
         }
-        uses++;
+        readers++;
     }
 
     synchronized void release() throws IOException {
         Invariant.check(
-                uses > 0, "the snapshot at position %d is released too often", info.position());
-        uses--;
-        if (uses == 0) {
-            file.close();
-            if (!kept) {
-                disk.remove(name);
-                copies().forEach(copy -> files.release(copy.number()));
-            }
+                readers > 0, "the snapshot at position %d is released too often", info.position());
+        readers--;
+        if (readers == 0) {
+            Objects.requireNonNull(file).close();
+            file = null;
+            removeIfUnused();
         }
     }
 
@@ -93,11 +99,16 @@ final class PublishedSnapshot {
      * Called when a newer snapshot is current. The files are deleted after the last reader has
      * finished.
      */
-    void replaced() throws IOException {
-        synchronized (this) {
-            kept = false;
+    synchronized void replaced() throws IOException {
+        kept = false;
+        removeIfUnused();
+    }
+
+    private void removeIfUnused() throws IOException {
+        if (!kept && readers == 0) {
+            disk.remove(name);
+            copies().forEach(copy -> files.release(copy.number()));
         }
-        release();
     }
 
     /** Reads a chunk of the state; empty at the end. */
@@ -109,7 +120,11 @@ final class PublishedSnapshot {
         int length = (int) Math.min(bytesMax, info.size() - offset);
         byte[] chunk = new byte[length];
         long at = SnapshotFormat.stateOffset(info.header().size()) + offset;
-        if (file.read(at, ByteBuffer.wrap(chunk)) < length) {
+        DiskFile open = file;
+        if (open == null) {
+            throw new IOException("the snapshot at " + info.position() + " is closed");
+        }
+        if (open.read(at, ByteBuffer.wrap(chunk)) < length) {
             throw new IOException("the snapshot at " + info.position() + " has lost its end");
         }
         return Bytes.wrap(chunk);

@@ -42,7 +42,10 @@ final class RedundantFiles implements Redundancy {
     /** The end offset of the last batch in each segment, by segment number. */
     private final NavigableMap<Long, Long> ends = new ConcurrentSkipListMap<>();
 
+    /** By log number; in a shared storage, by the kind of log. */
     private volatile SortedMap<Integer, LogFormat> formats = new TreeMap<>();
+
+    private volatile boolean isShared;
 
     /**
      * @param repaired receives a message for each file that is restored from its copy
@@ -175,6 +178,7 @@ final class RedundantFiles implements Redundancy {
     @Override
     public void logOpens(Manifest manifest) throws IOException {
         Identity identity = manifest.identity();
+        isShared = manifest.isShared();
         try {
             formats = source.byLog(identity.engine(), group -> note(identity, group));
         } catch (UncheckedIOException e) {
@@ -192,7 +196,7 @@ final class RedundantFiles implements Redundancy {
 
     /** The outline of a record; empty if it has none. */
     Bytes outline(int group, Bytes record) {
-        LogFormat format = formats.get(group);
+        LogFormat format = formats.get(isShared ? SharedStorage.kindOf(group) : group);
         if (format != null) {
             return format.outline(record);
         }

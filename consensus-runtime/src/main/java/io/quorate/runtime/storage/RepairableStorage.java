@@ -16,18 +16,20 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * A {@link WalStorage} of one group that also keeps the redundant data for its own repair. When it
- * is opened, it restores damaged metadata files from their copies, and tolerates a snapshot whose
- * state is damaged. Other damage requires a repair through {@link DamagedStorage}.
+ * A {@link WalStorage} that also keeps the redundant data for its own repair. When it is opened, it
+ * restores damaged metadata files from their copies, and tolerates a snapshot whose state is
+ * damaged. Other damage requires a repair through {@link DamagedStorage}.
  */
 public final class RepairableStorage implements Holdings {
 
+    private final Disk disk;
     private final WalStorage storage;
     private final RedundantFiles redundancy;
     private final LogScrub logScrub;
     private final SnapshotScrub snapshotScrub;
 
     private RepairableStorage(Disk disk, WalStorage storage, RedundantFiles redundancy) {
+        this.disk = disk;
         this.storage = storage;
         this.redundancy = redundancy;
         this.logScrub = new LogScrub(disk, storage::manifest, redundancy);
@@ -76,6 +78,14 @@ public final class RepairableStorage implements Holdings {
     /** The storage for the engine. The caller closes it. */
     public Storage storage() {
         return storage;
+    }
+
+    WalStorage wal() {
+        return storage;
+    }
+
+    Disk disk() {
+        return disk;
     }
 
     /** Makes the outlines of all records so far durable. */

@@ -40,6 +40,11 @@ record RereadingDisk(Disk disk) implements Disk {
     }
 
     @Override
+    public boolean exists(String name) throws IOException {
+        return disk.exists(name);
+    }
+
+    @Override
     public void rename(String from, String to) throws IOException {
         disk.rename(from, to);
     }

@@ -170,6 +170,17 @@ final class SegmentFiles implements AutoCloseable {
         }
     }
 
+    /** The segments that hold records; the last one is being written. */
+    record Range(long first, long active) {}
+
+    synchronized Range range() {
+        return inUse.isEmpty() ? new Range(0, 0) : new Range(inUse.firstKey(), inUse.lastKey());
+    }
+
+    long segmentBytes() {
+        return segmentBytes;
+    }
+
     /** Whether a spare segment needs to be created. */
     synchronized boolean wantsSpare() {
         return !closed && spares.isEmpty();

@@ -81,11 +81,11 @@ final class SnapshotExport {
                     SnapshotOutput.synced(
                             store, file, SnapshotFormat.stateOffset(info.header().size()));
             out.copyFrom(in, Long.MAX_VALUE, () -> cancelled);
+            file.close();
             return new PublishedSnapshot(
                     disk,
                     store.checkpointFiles(),
                     name,
-                    file,
                     new SnapshotInfo(info.position(), info.header(), out.size(), out.checksum()),
                     Optional.empty());
         } catch (IOException | RuntimeException e) {

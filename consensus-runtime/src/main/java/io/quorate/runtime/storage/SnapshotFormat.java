@@ -69,7 +69,11 @@ final class SnapshotFormat {
     }
 
     static boolean isName(String name) {
-        return name.startsWith("snapshot-") || name.startsWith("reception-");
+        return name.startsWith("snapshot-") || isReceptionName(name);
+    }
+
+    static boolean isReceptionName(String name) {
+        return name.startsWith("reception-");
     }
 
     private static int headerSize(int length) {

@@ -4,7 +4,11 @@ import io.quorate.api.SnapshotInfo;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.FileSystemException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,6 +22,8 @@ final class SnapshotHeaders {
 
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotHeaders.class);
     private static final String PREFIX = MetadataCopies.PREFIX + "header-";
+
+    private static final Pattern COPY = Pattern.compile(PREFIX + "[0-9]{1,10}");
 
     private final Disk disk;
     private volatile @Nullable IOException failure;
@@ -60,21 +66,20 @@ final class SnapshotHeaders {
      * then counts as a damaged snapshot.
      */
     void restore() throws IOException {
-        for (String name : disk.list()) {
-            if (name.matches(PREFIX + "[0-9]{1,10}")) {
-                restore(name, (int) Long.parseLong(name.substring(PREFIX.length())));
+        List<String> names = disk.list();
+        Map<Integer, Long> newest = new HashMap<>();
+        names.stream()
+                .flatMap(name -> SnapshotFormat.FileName.parse(name).stream())
+                .forEach(file -> newest.merge(file.group(), file.number(), Math::max));
+        for (String name : names) {
+            if (COPY.matcher(name).matches()) {
+                int group = (int) Long.parseLong(name.substring(PREFIX.length()));
+                restore(name, group, newest.getOrDefault(group, 0L));
             }
         }
     }
 
-    private void restore(String name, int group) throws IOException {
-        long newest =
-                disk.list().stream()
-                        .flatMap(each -> SnapshotFormat.FileName.parse(each).stream())
-                        .filter(file -> file.group() == group)
-                        .mapToLong(SnapshotFormat.FileName::number)
-                        .max()
-                        .orElse(0);
+    private void restore(String name, int group, long newest) throws IOException {
         Optional<SnapshotInfo> copy = read(name, group);
         long found =
                 read(new SnapshotFormat.FileName(group, newest).toString(), group)
@@ -86,7 +91,7 @@ final class SnapshotHeaders {
     }
 
     private Optional<SnapshotInfo> read(String name, int group) throws IOException {
-        if (!disk.list().contains(name)) {
+        if (!disk.exists(name)) {
             return Optional.empty();
         }
         try (DiskFile file = disk.open(name, false)) {

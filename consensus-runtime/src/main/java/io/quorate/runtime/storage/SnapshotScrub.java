@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -19,11 +20,13 @@ import org.jspecify.annotations.Nullable;
 final class SnapshotScrub {
 
     private static final int STEP_BYTES = 32 << 20;
+    private static final int STEP_SNAPSHOTS = 256;
     private static final int CHUNK_BYTES = 64 << 10;
 
     private final Disk disk;
     private final Supplier<List<FileSnapshotStore>> stores;
     private final Map<Integer, Progress> progress = new HashMap<>();
+    private int next;
 
     /** A checksummed byte range of a file. */
     private record Extent(String name, long start, long size, int crc32c) {}
@@ -66,10 +69,17 @@ final class SnapshotScrub {
         this.stores = stores;
     }
 
-    /** Checks the next part of each snapshot, and returns the number of bytes read. */
+    /** Checks the next part of the next snapshots, and returns the number of bytes read. */
     long step() {
+        List<FileSnapshotStore> all = stores.get();
+        progress.keySet()
+                .retainAll(all.stream().map(FileSnapshotStore::group).collect(Collectors.toSet()));
         long bytes = 0;
-        for (FileSnapshotStore store : stores.get()) {
+        for (int left = Math.min(STEP_SNAPSHOTS, all.size());
+                left > 0 && bytes < STEP_BYTES;
+                left--) {
+            next = (next + 1) % all.size();
+            FileSnapshotStore store = all.get(next);
             bytes += store.toCheck().map(snapshot -> step(store, snapshot)).orElse(0L);
         }
         return bytes;

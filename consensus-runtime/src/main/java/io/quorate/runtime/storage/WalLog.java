@@ -134,12 +134,6 @@ final class WalLog implements ReplicaLog {
             }
             closed = true;
         }
-        lane.drain();
         onClose.run();
-        Invariant.check(
-                lane.failure() != null || records.durableLsn() == records.lastLsn(),
-                "a log is closed with record %d, and only %d are durable",
-                records.lastLsn(),
-                records.durableLsn());
     }
 }

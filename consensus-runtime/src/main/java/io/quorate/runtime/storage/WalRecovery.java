@@ -72,12 +72,22 @@ final class WalRecovery {
     }
 
     private void recovered(Segment segment, WalBatchReader.Item item) {
-        groups.computeIfAbsent(item.group(), group -> new GroupLog(group, 1))
-                .recovered(segment, item);
+        GroupLog log = groups.computeIfAbsent(item.group(), group -> new GroupLog(group, 1));
+        if (manifest.isShared()) {
+            log.recoveredInAnyOrder(segment, item);
+        } else {
+            log.recovered(segment, item);
+        }
     }
 
     private void checkGroups() {
         for (GroupLog log : groups.values()) {
+            if (manifest.isShared() && log.gapAt() > 0) {
+                throw segments.get(end.segment())
+                        .corrupt(
+                                end.at(),
+                                "LSN " + log.gapAt() + " of group " + log.group() + " is missing");
+            }
             long endsAt = log.endsEarlyAt();
             if (endsAt > 0) {
                 throw segments.get(end.segment())

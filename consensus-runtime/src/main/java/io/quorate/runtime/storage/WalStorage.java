@@ -8,14 +8,21 @@ import io.quorate.api.ReplicaLog;
 import io.quorate.api.SnapshotStore;
 import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
+import io.quorate.runtime.Invariant;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * A write-ahead log for all groups of a node, and their snapshots, on a {@link Disk}.
@@ -26,8 +33,8 @@ import java.util.concurrent.Executor;
  * instead.
  *
  * <p>A segment is removed when no group needs a record in it. So a group that rarely writes retains
- * all segments since its oldest record; it should periodically append its state again, and release
- * the earlier records.
+ * all segments since its oldest record, except in a {@link SharedStorage}, which has a {@link
+ * Relocation}.
  *
  * <p>A failed write or sync fails the storage permanently: listeners are notified, and every append
  * is refused. A full disk is not a failure, nor is a lack of file descriptors. Segments are
@@ -39,6 +46,9 @@ public final class WalStorage implements Storage {
     private final SegmentFiles files;
     private final CommitLane lane;
     private final Executor filesLane;
+    private final Executor commitAndWait;
+    private final boolean isShared;
+    private final Relocation relocation;
     private final IdleWatch idleWatch;
     private final int recordBytesMax;
     private final Disk disk;
@@ -50,8 +60,11 @@ public final class WalStorage implements Storage {
     /** Guarded by this. */
     private final TreeMap<Integer, GroupLog> groups;
 
-    /** Guarded by this. */
-    private final TreeMap<Integer, WalLog> open = new TreeMap<>();
+    /** The logs that are to be forgotten once their records are gone. Guarded by this. */
+    private final Set<Integer> destroyed = new TreeSet<>();
+
+    /** Changed under this object's lock. */
+    private final Map<Integer, WalLog> open = new ConcurrentHashMap<>();
 
     /** Guarded by this. */
     private final TreeMap<Integer, FileSnapshotStore> snapshots;
@@ -62,6 +75,8 @@ public final class WalStorage implements Storage {
      * Whether removing segments must be retried, because the disk was too full for a new manifest.
      */
     private volatile boolean reclaimDue;
+
+    private final AtomicBoolean isReclaimQueued = new AtomicBoolean();
 
     private WalStorage(
             Disk disk,
@@ -88,6 +103,9 @@ public final class WalStorage implements Storage {
                         opened.writer(),
                         context.settings().size(WalStorageProvider.BATCH_BYTES),
                         this::afterCommit);
+        this.commitAndWait = lanes.commitAndWait();
+        this.isShared = files.manifest().isShared();
+        this.relocation = new Relocation(files, lane);
         this.onClose = onClose;
     }
 
@@ -159,7 +177,9 @@ public final class WalStorage implements Storage {
             throw new IllegalArgumentException("group " + group + " is below 0");
         }
         try {
-            files.redundancy().logOpens(files.manifest());
+            if (!isShared) {
+                files.redundancy().logOpens(files.manifest());
+            }
         } catch (IOException e) {
             throw failed("the log of group " + group + " cannot be opened", e);
         }
@@ -170,14 +190,78 @@ public final class WalStorage implements Storage {
                         lane,
                         listener,
                         recordBytesMax,
-                        () -> inBackground(this::reclaim),
-                        () -> logClosed(group));
+                        this::reclaimSoon,
+                        () -> closeLog(records));
         open.put(group, log);
         return log;
     }
 
-    private synchronized void logClosed(int group) {
-        open.remove(group);
+    /**
+     * Commits the last records of a log. On a full disk, those of a shared log stay queued, since
+     * the other groups go on.
+     */
+    private void closeLog(GroupLog records) {
+        if (isShared) {
+            awaitDurable(records);
+        } else {
+            lane.drain();
+        }
+        open.remove(records.group());
+        Invariant.check(
+                isShared || lane.failure() != null || records.durableLsn() == records.lastLsn(),
+                "a log is closed with record %d, and only %d are durable",
+                records.lastLsn(),
+                records.durableLsn());
+    }
+
+    /**
+     * Blocks until a log's records are durable. Returns false if the disk is full, or the log has
+     * failed.
+     */
+    boolean awaitDurable(GroupLog records) {
+        long last = records.lastLsn();
+        if (records.durableLsn() < last) {
+            commitAndWait.execute(() -> lane.commitUpTo(records, last));
+        }
+        return records.durableLsn() >= last;
+    }
+
+    /** Releases all records of a closed log of a shared storage, and removes its snapshots. */
+    void destroy(int group) throws IOException {
+        GroupLog records;
+        FileSnapshotStore store;
+        synchronized (this) {
+            Invariant.check(
+                    isShared && !open.containsKey(group),
+                    "log %d is destroyed while it is in use",
+                    group);
+            records = groups.get(group);
+            store = snapshots.remove(group);
+            if (records != null) {
+                destroyed.add(group);
+            }
+        }
+        if (records != null && records.release(records.durableLsn() + 1)) {
+            reclaimSoon();
+        }
+        if (store != null) {
+            store.destroy();
+        }
+    }
+
+    /** The numbers of all logs that have records or snapshots, released or not. */
+    synchronized SortedSet<Integer> logNumbers() {
+        SortedSet<Integer> numbers = new TreeSet<>(groups.keySet());
+        numbers.addAll(snapshots.keySet());
+        return numbers;
+    }
+
+    CommitLane lane() {
+        return lane;
+    }
+
+    SegmentFiles files() {
+        return files;
     }
 
     @Override
@@ -263,14 +347,28 @@ public final class WalStorage implements Storage {
         return new ArrayList<>(snapshots.values());
     }
 
-    private synchronized List<WalLog> openLogs() {
-        return new ArrayList<>(open.values());
+    private List<WalLog> openLogs() {
+        return new ArrayList<>(new TreeMap<>(open).values());
+    }
+
+    /** The open logs with news for their listeners. */
+    private List<WalLog> logsToNotify() {
+        List<WalLog> logs = new ArrayList<>();
+        for (GroupLog records = lane.pollAdvanced();
+                records != null;
+                records = lane.pollAdvanced()) {
+            WalLog log = open.get(records.group());
+            if (log != null) {
+                logs.add(log);
+            }
+        }
+        return lane.failure() == null ? logs : openLogs();
     }
 
     private void afterCommit() {
         idleWatch.onCommit();
         RuntimeException thrown = null;
-        for (WalLog log : openLogs()) {
+        for (WalLog log : logsToNotify()) {
             try {
                 log.notifyListener();
             } catch (RuntimeException e) {
@@ -279,10 +377,11 @@ public final class WalStorage implements Storage {
         }
         if (files.wantsSpare()) {
             inBackground(files::prepare);
+            reclaimDue |= isShared;
         }
-        if (reclaimDue) {
+        if (reclaimDue || relocation.hasFinishedStep()) {
             reclaimDue = false;
-            inBackground(this::reclaim);
+            reclaimSoon();
         }
         if (thrown != null) {
             throw thrown;
@@ -311,28 +410,60 @@ public final class WalStorage implements Storage {
                 });
     }
 
+    void reclaimSoon() {
+        if (!isReclaimQueued.getAndSet(true)) {
+            inBackground(this::reclaim);
+        }
+    }
+
     /** Removes segments that no group needs. */
     private void reclaim() throws IOException {
+        isReclaimQueued.set(false);
+        // Read this first: a log that is empty or unknown now can only write to this segment or a
+        // later one.
+        long needed = files.range().active();
         List<GroupLog> logs;
+        Set<Integer> gone;
         synchronized (this) {
             logs = new ArrayList<>(groups.values());
+            gone = new TreeSet<>(destroyed);
         }
-        long needed = Long.MAX_VALUE;
         for (GroupLog log : logs) {
+            if (gone.contains(log.group())) {
+                // Its last records may have waited for disk space when it was destroyed.
+                log.release(log.durableLsn() + 1);
+            }
             needed = Math.min(needed, log.oldestSegment());
         }
+        if (needed > files.range().first()) {
+            removeBefore(needed, logs, gone);
+        }
+        if (isShared && relocation.step(logs)) {
+            reclaimSoon();
+        }
+    }
+
+    private void removeBefore(long first, List<GroupLog> logs, Set<Integer> gone)
+            throws IOException {
         // Read these after the needed segment, so that no earlier segment has a record at or above
         // them.
         SortedMap<Integer, Long> released = new TreeMap<>();
         for (GroupLog log : logs) {
-            released.put(log.group(), log.firstLsn());
+            if (!gone.contains(log.group()) || !log.endsBefore(first)) {
+                released.put(log.group(), log.firstLsn());
+            }
         }
         try {
-            long first = needed;
             ballast.write(() -> files.removeBefore(first, released));
             idleWatch.begin();
         } catch (DiskFullException e) {
             reclaimDue = true;
+            return;
+        }
+        gone.removeAll(released.keySet());
+        synchronized (this) {
+            gone.forEach(groups::remove);
+            destroyed.removeAll(gone);
         }
     }
 

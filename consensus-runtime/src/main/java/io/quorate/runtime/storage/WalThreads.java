@@ -36,8 +36,24 @@ final class WalThreads {
         return new WalLanes(
                 commit,
                 CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS, commit),
+                this::commitAndWait,
                 files,
                 CompletableFuture.delayedExecutor(IDLE_SECONDS, TimeUnit.SECONDS, files));
+    }
+
+    /**
+     * The caller does not run the task itself, because an interrupt of its thread would close the
+     * log's files.
+     */
+    private void commitAndWait(Runnable task) {
+        if (own.contains(Thread.currentThread())) {
+            task.run();
+            return;
+        }
+        CompletableFuture<Void> done = CompletableFuture.runAsync(task, commit);
+        while (!done.isDone() && !commit.isTerminated()) {
+            done.copy().completeOnTimeout(null, PAUSE_MILLIS, TimeUnit.MILLISECONDS).join();
+        }
     }
 
     /**

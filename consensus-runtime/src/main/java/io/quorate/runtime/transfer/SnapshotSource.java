@@ -130,6 +130,11 @@ public final class SnapshotSource {
         return reader;
     }
 
+    /** Whether no stream is open. */
+    public boolean isIdle() {
+        return readers.isEmpty();
+    }
+
     /** Closes idle streams, so that replaced snapshots can be deleted. Call it periodically. */
     public void closeIdle(long nowNanos) {
         new TreeMap<>(readers)

@@ -94,7 +94,8 @@ public final class WalNode {
     static WalNode open(Disk disk, long segmentBytes) {
         ArrayDeque<Runnable> tasks = new ArrayDeque<>();
         ArrayDeque<Runnable> later = new ArrayDeque<>();
-        WalLanes lanes = new WalLanes(tasks::add, later::add, tasks::add, later::add);
+        WalLanes lanes =
+                new WalLanes(tasks::add, later::add, Runnable::run, tasks::add, later::add);
         return new WalNode(
                 WalStorage.open(
                         disk, context(segmentBytes), lanes, INCARNATION, Redundancy.NONE, () -> {}),

@@ -49,10 +49,7 @@ record DiskFullPolicy(Optional<ConsensusError> refusal, Optional<NodeId> success
             return ACCEPT_WRITES;
         }
         List<NodeId> all = ids(voters, disk -> true);
-        QuorumRule rule =
-                QuorumRule.find(quorum, all)
-                        .or(() -> QuorumRule.find(QuorumRule.MAJORITY, all))
-                        .orElseThrow();
+        QuorumRule rule = QuorumRule.orMajority(quorum, all);
         boolean canDecide =
                 rule.canDecide(
                         Set.copyOf(

@@ -21,10 +21,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /** The transports of a test, with shortcuts to send envelopes and to wait for them. */
 public final class TransportRig implements AutoCloseable {
+    private static final long POLL_NANOS = 200_000;
 
     /** The cluster of all nodes. */
     public static final ClusterId CLUSTER = new ClusterId("rig");
@@ -152,7 +154,7 @@ public final class TransportRig implements AutoCloseable {
             if (System.nanoTime() > deadline) {
                 throw new AssertionError("timed out after 30 s waiting for " + what);
             }
-            Thread.onSpinWait();
+            LockSupport.parkNanos(POLL_NANOS);
         }
     }
 

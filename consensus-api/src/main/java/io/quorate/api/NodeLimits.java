@@ -1,0 +1,68 @@
+package io.quorate.api;
+
+import java.time.Duration;
+
+/**
+ * What all groups of a {@link ReplicaNode} share.
+ *
+ * @param requestBytesMax the memory for pending commands and unprocessed messages. One group gets
+ *     at most half of it, and busy groups get equal parts
+ * @param logBytesMax the size of all groups' records at which the largest groups take snapshots. A
+ *     command counts at least 256 bytes, for the memory that indexes it
+ * @param applyThreads the threads that run state machines. A state machine that blocks holds one of
+ *     them
+ * @param silenceTimeout after how long without a heartbeat another node counts as down, so that the
+ *     sleeping groups that it leads elect new leaders
+ */
+public record NodeLimits(
+        long requestBytesMax, long logBytesMax, int applyThreads, Duration silenceTimeout) {
+    private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
+
+    /**
+     * A quarter of the heap for requests, from 32 to 256 MiB; a log as large as the heap, up to 1
+     * GiB; 12 threads; 1 s.
+     */
+    public static final NodeLimits DEFAULT =
+            new NodeLimits(
+                    Math.max(32L << 20, Math.min(256L << 20, HEAP_BYTES / 4)),
+                    Math.min(1L << 30, HEAP_BYTES),
+                    12,
+                    Duration.ofSeconds(1));
+
+    public NodeLimits {
+        if (requestBytesMax < 1 || logBytesMax < 1 || applyThreads < 1) {
+            throw new IllegalArgumentException(
+                    "limits must be positive: "
+                            + requestBytesMax
+                            + ", "
+                            + logBytesMax
+                            + ", "
+                            + applyThreads);
+        }
+        if (silenceTimeout.compareTo(Duration.ofMillis(50)) < 0
+                || silenceTimeout.compareTo(Duration.ofMinutes(10)) > 0) {
+            throw new IllegalArgumentException(
+                    "silenceTimeout must be from 50 ms to 10 minutes: " + silenceTimeout);
+        }
+    }
+
+    /** A copy with another budget for requests. */
+    public NodeLimits withRequestBytes(long bytes) {
+        return new NodeLimits(bytes, logBytesMax, applyThreads, silenceTimeout);
+    }
+
+    /** A copy with another budget for the log. */
+    public NodeLimits withLogBytes(long bytes) {
+        return new NodeLimits(requestBytesMax, bytes, applyThreads, silenceTimeout);
+    }
+
+    /** A copy with another number of threads for state machines. */
+    public NodeLimits withApplyThreads(int threads) {
+        return new NodeLimits(requestBytesMax, logBytesMax, threads, silenceTimeout);
+    }
+
+    /** A copy with another silence timeout. */
+    public NodeLimits withSilenceTimeout(Duration timeout) {
+        return new NodeLimits(requestBytesMax, logBytesMax, applyThreads, timeout);
+    }
+}

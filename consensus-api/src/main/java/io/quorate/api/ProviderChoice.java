@@ -1,0 +1,29 @@
+package io.quorate.api;
+
+import io.quorate.api.ReplicaAssembly.Part;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** A provider's name and settings. A null name selects the only available provider. */
+record ProviderChoice(@Nullable String name, Map<String, String> settings) {
+    <P extends Provider> Part<P> of(String kind, Providers<P> providers) {
+        P provider = name == null ? only(kind, providers) : providers.named(name);
+        Settings checked = Settings.of(provider, settings);
+        SettingProblem.refuse(provider.problems(checked));
+        return new Part<>(provider, checked);
+    }
+
+    private static <P extends Provider> P only(String kind, Providers<P> providers) {
+        if (providers.all().size() == 1) {
+            return providers.all().get(0);
+        }
+        throw new ConsensusError.Invalid(
+                        providers.all().isEmpty()
+                                ? "no " + kind + " is on the class path; add a module that has one"
+                                : "choose one of the "
+                                        + kind
+                                        + "s on the class path by its name: "
+                                        + String.join(", ", providers.names()))
+                .asException();
+    }
+}

@@ -1,0 +1,308 @@
+package io.quorate.api;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A node that hosts the {@link Replica}s of many groups, each with its own state machine, members
+ * and engine. They share one transport, one log and a fixed number of threads, and idle groups
+ * sleep.
+ *
+ * <pre>{@code
+ * List<Member> nodes = Member.voters("host1:7100", "host2:7100", "host3:7100");
+ * try (ReplicaNode node = ReplicaNode.builder(NodeId.of(1), nodes, Path.of("data")).start()) {
+ *     Replica shard = node.add(7, nodes, counter);
+ *     Bytes result = shard.submit(Bytes.utf8("add 1")).toCompletableFuture().join();
+ * }
+ * }</pre>
+ *
+ * <p>Any thread may call any method, but those that add, open, join, change or remove a group
+ * block, so a stage of a replica must not call them. They throw a {@link ConsensusException}; with
+ * {@link ConsensusError.Invalid} nothing has changed.
+ */
+public final class ReplicaNode implements AutoCloseable {
+
+    /** The highest number of a group. */
+    public static final int GROUP_MAX = ReservedGroups.REPAIR - 1;
+
+    private static final long POLL_MILLIS = 5;
+
+    private final ReplicaRuntime.Node node;
+    private final NodeId self;
+    private final TransportProvider transports;
+    private final @Nullable String defaultEngine;
+    private final Map<Integer, Open> open = new ConcurrentHashMap<>();
+
+    private record Open(Replica replica, ReplicaRuntime.Group group, OpenParts parts) {}
+
+    ReplicaNode(
+            ReplicaRuntime.Node node,
+            NodeId self,
+            TransportProvider transports,
+            @Nullable String defaultEngine) {
+        this.node = node;
+        this.self = self;
+        this.transports = transports;
+        this.defaultEngine = defaultEngine;
+    }
+
+    /**
+     * Creates a builder for a node.
+     *
+     * @param self this node's ID
+     * @param nodes this node, and the others that are known now. A group may have more members
+     * @param folder the directory for its log, which nothing else may use; created if it is missing
+     */
+    public static ReplicaNodeBuilder builder(NodeId self, List<Member> nodes, Path folder) {
+        return new ReplicaNodeBuilder(self, nodes, folder);
+    }
+
+    /**
+     * As {@link #add(int, List, StateMachine, String, Map)}, with the engine of the node's builder,
+     * or else the only one on the class path.
+     */
+    public Replica add(int group, List<Member> members, StateMachine stateMachine) {
+        return add(
+                group,
+                members,
+                stateMachine,
+                new ProviderChoice(defaultEngine, Map.of())
+                        .of("engine", Providers.engines())
+                        .provider()
+                        .name(),
+                Map.of());
+    }
+
+    /**
+     * Creates this node's replica of a new group, durably, and opens it. Call it on each member,
+     * with the same members and engine. If the node stores that group already, this opens it.
+     *
+     * @param group from 0 to {@link #GROUP_MAX}
+     * @param members the members that the group begins with, including this node
+     * @param engine the engine that the group begins with
+     * @param settings the group's settings for that engine, which are stored with it, and override
+     *     the node's
+     */
+    public Replica add(
+            int group,
+            List<Member> members,
+            StateMachine stateMachine,
+            String engine,
+            Map<String, String> settings) {
+        ReplicaBuilder.checkAddresses(self, members, transports);
+        List<Member> sorted = Membership.initial(members).members();
+        return opened(
+                group, stateMachine, () -> node.add(group, sorted, engine, settings, stateMachine));
+    }
+
+    /**
+     * Opens one of the {@link #groups}, after a restart or after its replica was closed. If its
+     * snapshot is damaged, this blocks until a peer has supplied one, or the thread is interrupted.
+     */
+    public Replica open(int group, StateMachine stateMachine) {
+        return opened(group, stateMachine, () -> node.open(group, stateMachine));
+    }
+
+    /**
+     * Makes this node a learner of a group that runs on other nodes, and waits until it has caught
+     * up. The group's leader can then make it a voter, with {@link #changeMembers}. After a timeout
+     * or a crash, call this again.
+     *
+     * @param members the group's present members; the leader must be among them
+     * @throws ConsensusException with {@link ConsensusError.Timeout}, or with {@link
+     *     ConsensusError.Invalid} if the group has this node as a voter, but the node does not
+     *     store it
+     */
+    public Replica join(
+            int group, List<Member> members, StateMachine stateMachine, Duration timeout) {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        if (!groups().contains(group)) {
+            await(
+                    node.requestJoin(group, members),
+                    Optional.of(timeout),
+                    "no leader of group "
+                            + group
+                            + " has answered; check that it is among the given members");
+        }
+        Replica replica = open(group, stateMachine);
+        try {
+            awaitCatchUp(group, replica, deadline, timeout);
+            return replica;
+        } catch (ConsensusException e) {
+            replica.close();
+            throw e;
+        }
+    }
+
+    /**
+     * Changes the members of an open group, whichever node leads it. This node asks the leader to
+     * call {@link ConsensusEngine#changeMembership}, and retries through elections. A node must
+     * {@link #join} before it becomes a voter.
+     *
+     * @throws ConsensusException with {@link ConsensusError.Timeout} if the change may still take
+     *     effect, with {@link ConsensusError.StaleMembership} if the members have changed since,
+     *     possibly by a part of this change, or with {@link ConsensusError.Invalid} if the leader
+     *     refuses it
+     */
+    public void changeMembers(int group, MembershipChange change, Duration timeout) {
+        await(
+                node.requestChange(group, change),
+                Optional.of(timeout),
+                "no leader of group " + group + " has confirmed the change");
+    }
+
+    private void awaitCatchUp(int group, Replica replica, long deadline, Duration timeout) {
+        for (Open joining = open.get(group);
+                joining != null && joining.group.isJoining();
+                joining = open.get(group)) {
+            Optional<ConsensusError> failure = replica.failure();
+            if (failure.isPresent()) {
+                throw failure.get().asException();
+            }
+            if (System.nanoTime() - deadline > 0) {
+                throw timedOut(timeout, replica.engine().explain());
+            }
+            try {
+                Thread.sleep(POLL_MILLIS);
+            } catch (InterruptedException e) {
+                throw interrupted(e);
+            }
+        }
+    }
+
+    private Replica opened(
+            int number, StateMachine stateMachine, Supplier<ReplicaRuntime.Group> opening) {
+        ReplicaRuntime.Group group = openRepaired(number, opening);
+        OpenParts parts = new OpenParts();
+        Open entry =
+                new Open(
+                        new Replica(
+                                group.engine(),
+                                group.sessions(),
+                                group.transport(),
+                                stateMachine,
+                                parts),
+                        group,
+                        parts);
+        parts.add(group);
+        parts.add(() -> open.remove(number, entry));
+        open.put(number, entry);
+        return entry.replica;
+    }
+
+    private ReplicaRuntime.Group openRepaired(int number, Supplier<ReplicaRuntime.Group> opening) {
+        try {
+            return opening.get();
+        } catch (ConsensusException e) {
+            if (!(e.error() instanceof ConsensusError.Corrupt)) {
+                throw e;
+            }
+            await(node.repairSnapshot(number).orElseThrow(() -> e), Optional.empty(), "");
+            return opening.get();
+        }
+    }
+
+    private static void await(
+            CompletableFuture<Void> step, Optional<Duration> timeout, String hint) {
+        try {
+            step.get(timeout.map(Duration::toNanos).orElse(Long.MAX_VALUE), TimeUnit.NANOSECONDS);
+        } catch (TimeoutException e) {
+            throw timedOut(timeout.orElseThrow(), hint);
+        } catch (ExecutionException e) {
+            throw new ConsensusException(
+                    e.getCause() instanceof ConsensusException known
+                            ? known.error()
+                            : new ConsensusError.StorageFailed(String.valueOf(e.getCause())),
+                    e);
+        } catch (InterruptedException e) {
+            throw interrupted(e);
+        } finally {
+            step.cancel(false);
+        }
+    }
+
+    private static ConsensusException timedOut(Duration timeout, String why) {
+        return new ConsensusException(
+                new ConsensusError.Timeout(timeout), new IllegalStateException(why));
+    }
+
+    private static ConsensusException interrupted(InterruptedException e) {
+        Thread.currentThread().interrupt();
+        return new ConsensusException(new ConsensusError.Closed(), e);
+    }
+
+    /**
+     * Closes this node's replica of a group if it is open, and deletes its log and snapshots for
+     * good. Does nothing if the node does not store the group. A state that the state machine keeps
+     * on disk is the caller's to delete.
+     *
+     * <p>To end a group, call this on all its members; its number can then be added again, and
+     * starts empty. To take only this node out, remove it from the group's members first.
+     */
+    public void remove(int group) {
+        Open entry = open.get(group);
+        if (entry != null) {
+            entry.parts.close();
+        }
+        node.remove(group);
+    }
+
+    /** The numbers of the groups that this node stores, whether they are open or not. */
+    public SortedSet<Integer> groups() {
+        return node.groups();
+    }
+
+    /**
+     * The replica of a group, if it is open. Closing it leaves the node and the group's data alone.
+     */
+    public Optional<Replica> replica(int group) {
+        return Optional.ofNullable(open.get(group)).map(Open::replica);
+    }
+
+    /** Counts the groups by their state. This visits all of them. */
+    public NodeStatus status() {
+        return node.status();
+    }
+
+    /** The status of the links to all peers. */
+    public List<PeerLink> links() {
+        return node.links();
+    }
+
+    /**
+     * Hands over the groups that this node leads and that are in use, gives submitted commands a
+     * moment to complete, and closes all replicas, the transport and the log. Does nothing the
+     * second time.
+     */
+    @Override
+    public void close() {
+        List<Open> all = List.copyOf(open.values());
+        awaitAll(
+                all.stream()
+                        .filter(each -> !each.group.isAsleep())
+                        .map(each -> each.group.engine().handOver()));
+        awaitAll(all.stream().map(each -> each.group.sessions().drain()));
+        node.close();
+        all.forEach(each -> each.parts.close());
+    }
+
+    private static void awaitAll(Stream<CompletionStage<?>> steps) {
+        Replica.awaitBriefly(
+                CompletableFuture.allOf(
+                        steps.map(CompletionStage::toCompletableFuture)
+                                .toArray(CompletableFuture<?>[]::new)));
+    }
+}

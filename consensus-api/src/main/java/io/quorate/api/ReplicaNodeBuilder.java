@@ -1,0 +1,200 @@
+package io.quorate.api;
+
+import io.quorate.api.ReplicaAssembly.Part;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.ServiceLoader;
+import java.util.TreeMap;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Configures and starts a {@link ReplicaNode}. Its defaults are those of {@link ReplicaBuilder};
+ * the storage is always {@code wal}.
+ */
+public final class ReplicaNodeBuilder {
+
+    /** The queue of a peer holds the messages of all groups. */
+    private static final TransportLimits TRANSPORT_LIMITS =
+            new TransportLimits(
+                    TransportLimits.DEFAULT.payloadBytesMax(),
+                    1 << 16,
+                    TransportLimits.DEFAULT.queueBytesMax());
+
+    private static final int PROTOCOL_VERSION = 1;
+
+    private final NodeId self;
+    private final List<Member> nodes;
+    private final Path folder;
+    private final Map<String, Map<String, String>> engineSettings = new TreeMap<>();
+    private ClusterId cluster = new ClusterId("quorate");
+    private @Nullable String engine;
+    private ProviderChoice transport = new ProviderChoice(null, Map.of());
+    private Map<String, String> storageSettings = Map.of();
+    private EngineLimits engineLimits = EngineLimits.DEFAULT;
+    private TransportLimits transportLimits = TRANSPORT_LIMITS;
+    private SubmitLimits submitLimits = SubmitLimits.DEFAULT;
+    private NodeLimits nodeLimits = NodeLimits.DEFAULT;
+    private boolean balancesLeaders = true;
+
+    ReplicaNodeBuilder(NodeId self, List<Member> nodes, Path folder) {
+        this.self = self;
+        this.nodes = Membership.initial(nodes).members();
+        this.folder = folder;
+    }
+
+    /**
+     * Sets the cluster's name, {@code quorate} by default. Nodes of different clusters refuse each
+     * other.
+     */
+    public ReplicaNodeBuilder cluster(String name) {
+        cluster = new ClusterId(name);
+        return this;
+    }
+
+    /** Selects the engine of the groups that are added without one. */
+    public ReplicaNodeBuilder engine(String name) {
+        engine = name;
+        return this;
+    }
+
+    /**
+     * Sets this node's settings for all groups that run on an engine, from their start or after a
+     * change of engine.
+     */
+    public ReplicaNodeBuilder engineSettings(String name, Map<String, String> settings) {
+        engineSettings.put(name, Map.copyOf(settings));
+        return this;
+    }
+
+    /** Selects the transport between the nodes, with its default settings. */
+    public ReplicaNodeBuilder transport(String name) {
+        return transport(name, Map.of());
+    }
+
+    /** Selects the transport. Settings that are not given keep their defaults. */
+    public ReplicaNodeBuilder transport(String name, Map<String, String> settings) {
+        transport = new ProviderChoice(name, settings);
+        return this;
+    }
+
+    /** Sets settings of the storage {@code wal}. */
+    public ReplicaNodeBuilder storageSettings(Map<String, String> settings) {
+        storageSettings = Map.copyOf(settings);
+        return this;
+    }
+
+    /** Sets the limits of each group for commands and pending requests. */
+    public ReplicaNodeBuilder limits(EngineLimits limits) {
+        engineLimits = limits;
+        return this;
+    }
+
+    /**
+     * Sets the limits for messages. The largest payload must be able to hold the largest command.
+     */
+    public ReplicaNodeBuilder limits(TransportLimits limits) {
+        transportLimits = limits;
+        return this;
+    }
+
+    /**
+     * Sets each group's timeout of {@link Replica#submit} and of reads, and its limits for
+     * idempotency keys.
+     */
+    public ReplicaNodeBuilder limits(SubmitLimits limits) {
+        submitLimits = limits;
+        return this;
+    }
+
+    /** Sets what all groups share. */
+    public ReplicaNodeBuilder limits(NodeLimits limits) {
+        nodeLimits = limits;
+        return this;
+    }
+
+    /**
+     * Sets whether this node gives and takes leaderships until all nodes lead equally many groups.
+     * It does by default, unless one of its groups has a {@code priority}.
+     */
+    public ReplicaNodeBuilder balanceLeaders(boolean balances) {
+        balancesLeaders = balances;
+        return this;
+    }
+
+    /**
+     * Starts the node, with all its groups closed. A damaged log is repaired first, as in {@link
+     * ReplicaBuilder#start}.
+     *
+     * @throws ConsensusException with {@link ConsensusError.Invalid} if a name, a setting or an
+     *     address is wrong, before anything is opened; otherwise with the error of the part that
+     *     failed
+     */
+    public ReplicaNode start() {
+        Part<TransportProvider> transports = transport.of("transport", Providers.transports());
+        Part<StorageProvider> storages =
+                new ProviderChoice("wal", storageSettings).of("storage", Providers.storages());
+        engineSettings.forEach(
+                (name, settings) ->
+                        new ProviderChoice(name, settings).of("engine", Providers.engines()));
+        if (engine != null) {
+            Providers.engines().named(engine);
+        }
+        SettingProblem.refuse(
+                transports.provider().fileProblems(transports.settings(), cluster, self));
+        ReplicaBuilder.checkAddresses(self, nodes, transports.provider());
+        if (nodeLimits.requestBytesMax() / 4 < engineLimits.commandBytesMax()) {
+            throw new ConsensusError.Invalid(
+                            "requestBytesMax is "
+                                    + nodeLimits.requestBytesMax()
+                                    + ", and must be at least four times the largest command of "
+                                    + engineLimits.commandBytesMax()
+                                    + " bytes; raise the one or lower the other")
+                    .asException();
+        }
+        ReplicaRuntime runtime =
+                ServiceLoader.load(ReplicaRuntime.class)
+                        .findFirst()
+                        .orElseThrow(
+                                () ->
+                                        new ConsensusError.Invalid(
+                                                        "a node needs the module consensus-runtime; add an engine to the class path")
+                                                .asException());
+        Member own =
+                nodes.stream().filter(node -> node.id().equals(self)).findFirst().orElseThrow();
+        ReplicaRuntime.NodePlan plan =
+                new ReplicaRuntime.NodePlan(
+                        cluster,
+                        own,
+                        nodes,
+                        folder,
+                        storages.settings(),
+                        Map.copyOf(engineSettings),
+                        (incarnation, name) -> connect(transports, own, incarnation, name),
+                        engineLimits,
+                        submitLimits,
+                        nodeLimits,
+                        balancesLeaders);
+        return new ReplicaNode(runtime.startNode(plan), self, transports.provider(), engine);
+    }
+
+    private Transport connect(
+            Part<TransportProvider> transports, Member own, UUID incarnation, String name) {
+        return transports
+                .provider()
+                .create(
+                        new TransportContext(
+                                new Handshake(
+                                        cluster,
+                                        self,
+                                        incarnation,
+                                        name,
+                                        PROTOCOL_VERSION,
+                                        transportLimits.payloadBytesMax()),
+                                own.address(),
+                                nodes,
+                                transportLimits,
+                                transports.settings()));
+    }
+}

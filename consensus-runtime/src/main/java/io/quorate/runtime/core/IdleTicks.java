@@ -1,0 +1,19 @@
+package io.quorate.runtime.core;
+
+/**
+ * The result of {@link io.quorate.runtime.ProtocolCore#idleTicksBeforeSleep} for a core that has no
+ * work.
+ */
+public final class IdleTicks {
+    private IdleTicks() {}
+
+    /**
+     * Two and a half heartbeats, in which the followers learn the last decision. A node that
+     * another may outrank stays awake long enough for a takeover.
+     */
+    public static long beforeSleep(int heartbeatTicks, int electionTicks, int priority) {
+        return priority == Priority.MAX
+                ? (5L * heartbeatTicks + 1) / 2
+                : (Priority.RETRY_TIMEOUTS + 2L) * electionTicks;
+    }
+}

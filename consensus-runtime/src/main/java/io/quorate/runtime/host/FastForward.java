@@ -1,0 +1,41 @@
+package io.quorate.runtime.host;
+
+import io.quorate.runtime.Input;
+import io.quorate.runtime.ProtocolCore;
+
+/**
+ * Delivers ticks to a core without waiting for them. Used on the loop lane.
+ *
+ * <p>A leader's lease relies on its followers' election timeouts. So unless the core has promised
+ * nothing, no more ticks may be delivered than have passed since its last message.
+ *
+ * @param <M> the core's messages
+ */
+final class FastForward<M> {
+    /** Longer than any election timeout. */
+    static final int TICKS_MAX = 1 << 14;
+
+    private final ProtocolCore<M> core;
+    private final EffectBatch<M> effects;
+    private final OpenRequests<M> requests;
+    private final Loop<M> loop;
+
+    FastForward(
+            ProtocolCore<M> core, EffectBatch<M> effects, OpenRequests<M> requests, Loop<M> loop) {
+        this.core = core;
+        this.effects = effects;
+        this.requests = requests;
+        this.loop = loop;
+    }
+
+    /** Delivers ticks until the core starts an election, but at most {@code ticksMax}. */
+    void toElection(long ticksMax) {
+        int sent = effects.outgoing.size();
+        for (long left = Math.min(ticksMax, TICKS_MAX);
+                left > 0 && effects.outgoing.size() == sent && !core.status().leading();
+                left--) {
+            requests.ticked();
+            loop.step(new Input.Tick<>());
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package io.quorate.runtime.host;
+
+import io.quorate.api.EngineContext;
+import io.quorate.api.EngineHost;
+import io.quorate.api.NodeId;
+import java.util.List;
+import java.util.Optional;
+
+/** What the replicas of one group get from a node that hosts many groups. Thread-safe. */
+public interface GroupHost extends EngineHost {
+
+    /** The host in a context; empty for a replica that has its node to itself. */
+    static Optional<GroupHost> of(EngineContext context) {
+        return context.host().map(GroupHost.class::cast);
+    }
+
+    /** New lanes on the node's threads. */
+    Lanes lanes();
+
+    /** As {@link #lanes}, for a loop that may block on the disk. */
+    Lanes blockingLanes();
+
+    /** The node's budgets. */
+    NodeBudget budget();
+
+    /**
+     * Registers a replica that has started.
+     *
+     * @return whether it starts asleep, so that the node decides when its election begins
+     */
+    boolean attach(int generation, HostedReplica replica);
+
+    /** Called on the loop lane when a replica has woken. */
+    void onAwake();
+
+    /**
+     * Runs a short task as soon as the group is awake, or gets a message. Replaces a task that
+     * still waits.
+     */
+    void whenAwake(Runnable task);
+
+    /**
+     * Tells these nodes reliably that their replicas must no longer sleep as followers of this one.
+     */
+    void releaseFollowers(List<NodeId> followers);
+
+    /**
+     * For how long the node of a leader has been silent; {@link Long#MAX_VALUE} if it has restarted
+     * or released its followers after {@code sinceNanos}.
+     */
+    long silentNanos(NodeId leader, long sinceNanos);
+
+    /** Whether a node is this one, or is in contact with it. */
+    boolean isAlive(NodeId node);
+
+    /** Whether this node starts the election if the group has no leader. */
+    boolean isPreferred(List<NodeId> voters);
+
+    /** Whether the group has never received a message on this node, and so has promised nothing. */
+    boolean isNew();
+}

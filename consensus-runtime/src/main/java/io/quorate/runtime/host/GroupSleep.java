@@ -1,0 +1,436 @@
+package io.quorate.runtime.host;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Channel;
+import io.quorate.api.EngineContext;
+import io.quorate.api.EngineStatus;
+import io.quorate.api.NodeId;
+import io.quorate.api.QuorumRule;
+import io.quorate.api.ReadMode;
+import io.quorate.runtime.CoreStatus;
+import io.quorate.runtime.ProtocolCore;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
+
+/**
+ * Puts an idle replica to sleep, and wakes it. A sleeping core gets no ticks, so it sends no
+ * heartbeats and starts no election; to the protocol, its node is merely paused. The heartbeats
+ * between the nodes stand in for those of the group.
+ *
+ * <p>A leader goes to sleep when its followers have caught up, and tells them to do the same. A
+ * replica without a leader goes to sleep when its elections lead nowhere. Any request or message of
+ * the core wakes a replica.
+ *
+ * <p>Invariant: a core never gets more ticks than have passed, so its lease promises last at least
+ * as long as without sleep.
+ *
+ * <p>Used on the loop lane, except for the methods of {@link HostedReplica}.
+ *
+ * @param <M> the core's messages
+ */
+final class GroupSleep<M> implements Sleep, HostedReplica {
+
+    /** A replica without a leader tries for this many election timeouts before it sleeps. */
+    private static final int LEADERLESS_TIMEOUTS = 4;
+
+    private static final int ROUND_BYTES = 2 * Long.BYTES;
+
+    /** The parts of the replica that sleep depends on. */
+    record Parts<M>(
+            ProtocolCore<M> core,
+            Loop<M> loop,
+            EffectBatch<M> effects,
+            Ticks ticks,
+            FastForward<M> fastForward,
+            Outbox<M> outbox,
+            OpenRequests<M> requests,
+            Snapshots<M> snapshots) {}
+
+    private enum Cause {
+        REQUEST,
+        MESSAGE,
+        PEER,
+        ELECTION
+    }
+
+    private final EngineContext context;
+    private final GroupHost host;
+    private final Lanes clock;
+    private final long tickNanos;
+    private final Parts<M> parts;
+    private final ProtocolCore<M> core;
+    private final SleptTime slept;
+    private volatile Optional<Asleep> asleep = Optional.empty();
+
+    /** The ticks since the replica woke, had its last request, and got its last message. */
+    private long awakeTicks;
+
+    private long idleTicks;
+    private long silentTicks;
+
+    /** Whether the batch had a tick, so that it is time to consider sleep. */
+    private boolean hasTicked;
+
+    /** Whether the core of a sleeping leader got a message in this batch. */
+    private boolean hasSteppedAsleep;
+
+    /** The members that were told to sleep, and not released since. */
+    private List<NodeId> followers = List.of();
+
+    private GroupSleep(
+            EngineContext context, GroupHost host, Lanes clock, long tickNanos, Parts<M> parts) {
+        this.context = context;
+        this.host = host;
+        this.clock = clock;
+        this.tickNanos = tickNanos;
+        this.parts = parts;
+        this.core = parts.core;
+        this.slept = new SleptTime(tickNanos);
+    }
+
+    /**
+     * The sleep of a replica. It never sleeps if it has its node to itself, or its core does not
+     * allow it.
+     */
+    static <M> Sleep of(EngineContext context, Lanes clock, long tickNanos, Parts<M> parts) {
+        return GroupHost.of(context)
+                .filter(host -> parts.core.electionTicks() > 0)
+                .<Sleep>map(host -> new GroupSleep<>(context, host, clock, tickNanos, parts))
+                .orElse(NEVER);
+    }
+
+    /** Call it once the core has started. */
+    @Override
+    public void begin() {
+        if (host.attach(context.generation(), this)) {
+            fallAsleep(Optional.empty(), List.of(), false);
+        }
+    }
+
+    // ---- for the node ----
+
+    @Override
+    public Optional<Asleep> asleep() {
+        return asleep;
+    }
+
+    @Override
+    public boolean isAsleep() {
+        return asleep.isPresent();
+    }
+
+    @Override
+    public void wake() {
+        parts.loop.onLoop(this::onRequest);
+    }
+
+    @Override
+    public void wakeToElect() {
+        parts.loop.onLoop(() -> wakeFor(Cause.ELECTION));
+    }
+
+    @Override
+    public CompletionStage<?> compact() {
+        CompletableFuture<Long> taken = new CompletableFuture<>();
+        parts.loop.onLoop(() -> parts.snapshots.take(taken).run());
+        return taken.thenRun(() -> parts.loop.onLoop(() -> core.dropTail(parts.effects)));
+    }
+
+    // ---- waking ----
+
+    /** Call it before the core gets a request. */
+    @Override
+    public void onRequest() {
+        wakeFor(Cause.REQUEST);
+        idleTicks = 0;
+    }
+
+    /** Call it before the core gets a message. */
+    @Override
+    public void onMessage() {
+        if (sleepsAsLeader()) {
+            hasSteppedAsleep = true;
+        } else {
+            wakeFor(Cause.MESSAGE);
+        }
+        silentTicks = 0;
+    }
+
+    /**
+     * Call it before the effects of a batch are executed. A leader sleeps on if a message has
+     * changed nothing, like the response to its last heartbeat.
+     */
+    @Override
+    public void onEffects() {
+        if (hasSteppedAsleep) {
+            hasSteppedAsleep = false;
+            if (!parts.effects.outgoing.isEmpty() || !core.status().leading() || !isIdle()) {
+                wakeFor(Cause.MESSAGE);
+            }
+        }
+    }
+
+    private boolean sleepsAsLeader() {
+        return asleep.isPresent() && asleep.get().leader().equals(Optional.of(context.self()));
+    }
+
+    @Override
+    public void onTicks(long count) {
+        awakeTicks += count;
+        idleTicks += count;
+        silentTicks += count;
+        hasTicked = true;
+    }
+
+    private void wakeFor(Cause cause) {
+        if (asleep.isEmpty()) {
+            return;
+        }
+        Asleep state = asleep.get();
+        asleep = Optional.empty();
+        slept.onAwake(state.sinceNanos(), clock.nanoTime());
+        awakeTicks = 0;
+        idleTicks = 0;
+        silentTicks = 0;
+        parts.ticks.begin();
+        host.onAwake();
+        if (state.leader().equals(Optional.of(context.self()))) {
+            return;
+        }
+        CoreStatus status = core.status();
+        long missedTicks = leaderSilentTicks(state);
+        catchUp(
+                status,
+                Math.min(missedTicks, (clock.nanoTime() - state.sinceNanos()) / tickNanos),
+                missedTicks >= core.electionTicks() && elects(cause, status));
+        if (cause == Cause.REQUEST || cause == Cause.ELECTION) {
+            (missedTicks < core.electionTicks()
+                            ? state.leader().stream().toList()
+                            : peersOf(status))
+                    .forEach(peer -> send(peer, HostMessages.WAKE, Bytes.EMPTY));
+        }
+    }
+
+    private long leaderSilentTicks(Asleep state) {
+        return state.leader()
+                        .map(leader -> host.silentNanos(leader, state.sinceNanos()))
+                        .orElse(Long.MAX_VALUE)
+                / tickNanos;
+    }
+
+    /**
+     * One node starts the election, since two would get in each other's way. A message may be that
+     * node's request already.
+     */
+    private boolean elects(Cause cause, CoreStatus status) {
+        return cause == Cause.ELECTION
+                || (cause != Cause.MESSAGE && host.isPreferred(status.membership().voters()));
+    }
+
+    /**
+     * Delivers ticks that passed without a leader: enough to start an election, or else just enough
+     * to support another node's.
+     */
+    private void catchUp(CoreStatus status, long ticks, boolean elects) {
+        if (elects) {
+            parts.fastForward.toElection(host.isNew() ? FastForward.TICKS_MAX : ticks);
+        } else {
+            long counted = status.leader().map(leader -> sinceContact(status, leader)).orElse(0L);
+            parts.fastForward.toElection(Math.min(ticks, core.electionTicks() - counted));
+        }
+    }
+
+    /**
+     * The mode in which a core that has slept can serve a read. Its lease has expired, and it has
+     * not counted the time since its last contact.
+     */
+    @Override
+    public ReadMode adjust(ReadMode mode) {
+        if (mode instanceof ReadMode.Stale stale) {
+            return slept.tighten(stale, clock.nanoTime());
+        }
+        return mode instanceof ReadMode.Lease && awakeTicks < core.electionTicks()
+                ? ReadMode.LINEARIZABLE
+                : mode;
+    }
+
+    // ---- going to sleep ----
+
+    /** Call it after the effects of a batch are executed. */
+    @Override
+    public void endBatch() {
+        if (!hasTicked) {
+            return;
+        }
+        hasTicked = false;
+        if (isAsleep() || (followers.isEmpty() && idleTicks < core.idleTicksBeforeSleep())) {
+            return;
+        }
+        CoreStatus status = core.status();
+        if (!status.leading()) {
+            releaseFollowers();
+        }
+        if (idleTicks < core.idleTicksBeforeSleep() || !isIdle()) {
+            return;
+        }
+        if (status.leading() && areFollowersReady(status)) {
+            followers = peersOf(status);
+            fallAsleep(status.leader(), followers, true);
+            followers.forEach(peer -> send(peer, HostMessages.SLEEP, round(status)));
+        } else if (isHopeless(status)) {
+            fallAsleep(Optional.empty(), List.of(), false);
+        }
+    }
+
+    private boolean isIdle() {
+        return parts.requests.isEmpty()
+                && parts.snapshots.isIdle()
+                && core.idleTicksBeforeSleep() != Long.MAX_VALUE;
+    }
+
+    /** Whether a quorum has answered lately, and all that have answered have caught up. */
+    private boolean areFollowersReady(CoreStatus status) {
+        Set<NodeId> ready = new TreeSet<>(Set.of(context.self()));
+        for (EngineStatus.Peer peer : status.peers()) {
+            if (hasRecentContact(status, peer.id())) {
+                if (peer.matched() < status.decided()) {
+                    return false;
+                }
+                ready.add(peer.id());
+            }
+        }
+        return ready.size() > status.peers().size() || quorum(status).canDecide(ready);
+    }
+
+    /**
+     * Whether a peer's last message came after the replica woke, and within an election timeout.
+     */
+    private boolean hasRecentContact(CoreStatus status, NodeId peer) {
+        long ticks = sinceContact(status, peer);
+        return ticks >= 0 && ticks < Math.min(awakeTicks, core.electionTicks());
+    }
+
+    private static long sinceContact(CoreStatus status, NodeId node) {
+        for (EngineStatus.Peer peer : status.peers()) {
+            if (peer.id().equals(node)) {
+                return peer.sinceContactMillis();
+            }
+        }
+        return -1;
+    }
+
+    /** Whether the replica has long had no leader, and no peer answers or too few are up. */
+    private boolean isHopeless(CoreStatus status) {
+        long patience = (long) LEADERLESS_TIMEOUTS * core.electionTicks();
+        if (status.leading()
+                || idleTicks < patience
+                || status.leader().filter(leader -> hasRecentContact(status, leader)).isPresent()) {
+            return false;
+        }
+        return silentTicks >= patience
+                || !quorum(status)
+                        .canElect(
+                                status.membership().voters().stream()
+                                        .filter(host::isAlive)
+                                        .collect(Collectors.toSet()));
+    }
+
+    private QuorumRule quorum(CoreStatus status) {
+        return QuorumRule.orMajority(core.quorum(), status.membership().voters());
+    }
+
+    private void fallAsleep(Optional<NodeId> leader, List<NodeId> unconfirmed, boolean hasContact) {
+        parts.ticks.suspend();
+        core.dropCache();
+        slept.onAsleep(hasContact);
+        asleep = Optional.of(new Asleep(clock.nanoTime(), leader, unconfirmed));
+    }
+
+    /** Call it when the replica has failed or is closed. */
+    @Override
+    public void onStopped() {
+        asleep = Optional.empty();
+        releaseFollowers();
+    }
+
+    private void releaseFollowers() {
+        if (!followers.isEmpty()) {
+            host.releaseFollowers(followers);
+            followers = List.of();
+        }
+    }
+
+    // ---- messages of other hosts ----
+
+    /** Decodes a message about sleep, and returns the task that handles it. */
+    @Override
+    public Runnable read(NodeId from, int kind, Bytes payload) {
+        return switch (kind) {
+            case HostMessages.SLEEP -> () -> onSleep(from, payload);
+            case HostMessages.ASLEEP -> () -> onAsleep(from, payload);
+            case HostMessages.WAKE -> this::onWake;
+            default -> throw new IllegalArgumentException("kind " + kind);
+        };
+    }
+
+    private void onSleep(NodeId from, Bytes round) {
+        CoreStatus status = core.status();
+        boolean agrees = status.leader().equals(Optional.of(from)) && round.equals(round(status));
+        if (agrees && !isAsleep() && isIdle()) {
+            fallAsleep(status.leader(), List.of(), hasRecentContact(status, from));
+        }
+        if (agrees && asleep.flatMap(Asleep::leader).isPresent()) {
+            send(from, HostMessages.ASLEEP, round);
+        } else {
+            send(from, HostMessages.WAKE, Bytes.EMPTY);
+        }
+    }
+
+    private void onAsleep(NodeId from, Bytes round) {
+        if (isAsleep() && round.equals(round(core.status()))) {
+            Asleep state = asleep.orElseThrow();
+            asleep =
+                    Optional.of(
+                            new Asleep(
+                                    state.sinceNanos(),
+                                    state.leader(),
+                                    state.unconfirmed().stream()
+                                            .filter(peer -> !peer.equals(from))
+                                            .toList()));
+        }
+    }
+
+    /** A follower whose leader is fine sleeps on; that leader's heartbeats wake it if need be. */
+    private void onWake() {
+        boolean followsAnother =
+                !sleepsAsLeader()
+                        && asleep.filter(state -> leaderSilentTicks(state) < core.electionTicks())
+                                .isPresent();
+        if (!followsAnother) {
+            wakeFor(Cause.PEER);
+            idleTicks = 0;
+        }
+    }
+
+    private static Bytes round(CoreStatus status) {
+        return Bytes.wrap(
+                ByteBuffer.allocate(ROUND_BYTES)
+                        .putLong(status.epoch())
+                        .putLong(status.decided())
+                        .array());
+    }
+
+    private static List<NodeId> peersOf(CoreStatus status) {
+        return status.peers().stream().map(EngineStatus.Peer::id).toList();
+    }
+
+    private void send(NodeId to, int kind, Bytes payload) {
+        parts.outbox.send(Channel.MESSAGES, to, kind, payload);
+    }
+}

@@ -1,0 +1,31 @@
+package io.quorate.runtime.host;
+
+import io.quorate.api.NodeId;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/** What a {@link GroupHost} may ask of a running replica. Thread-safe. */
+public interface HostedReplica {
+
+    /**
+     * The state in which a replica has stopped its ticks.
+     *
+     * @param leader the leader at that time, which may be this node
+     * @param unconfirmed on the leader, the members that have not confirmed that they sleep too,
+     *     and so may be behind
+     */
+    record Asleep(long sinceNanos, Optional<NodeId> leader, List<NodeId> unconfirmed) {}
+
+    /** How the replica sleeps; empty while it is awake. */
+    Optional<Asleep> asleep();
+
+    /** Wakes the replica, as a request does. */
+    void wake();
+
+    /** Wakes the replica, which starts an election at once unless it has a leader. */
+    void wakeToElect();
+
+    /** Takes a snapshot, and releases as much of the log as possible. Does not wake the replica. */
+    CompletionStage<?> compact();
+}

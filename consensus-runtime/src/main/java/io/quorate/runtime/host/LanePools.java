@@ -1,0 +1,189 @@
+package io.quorate.runtime.host;
+
+import io.quorate.runtime.support.DaemonThreads;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The production {@link LaneSource}: one pool of threads for each kind of lane, and one timer. Idle
+ * threads exit.
+ */
+final class LanePools implements LaneSource {
+    private static final int LOOP_THREADS_MAX = 4;
+    private static final int BLOCKING_LOOP_THREADS = 3;
+    private static final int STORAGE_THREADS = 2;
+
+    /** Leaves two threads for received snapshots while the most snapshots are being written. */
+    private static final int BACKGROUND_THREADS = NodeBudget.SNAPSHOTS_MAX + 2;
+
+    private static final long IDLE_SECONDS = 30;
+    private static final long CLOSE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /**
+     * Timers are rounded up to a multiple of this, so that many groups share one wake-up of the
+     * thread.
+     */
+    private static final long TIMER_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+
+    private final String name;
+    private final ThreadPoolExecutor loops;
+    private final ThreadPoolExecutor blockingLoops;
+    private final ThreadPoolExecutor apply;
+    private final ThreadPoolExecutor storage;
+    private final ThreadPoolExecutor background;
+    private final ScheduledThreadPoolExecutor timer;
+
+    /** The tasks of each point in time. Guarded by itself. */
+    private final Map<Long, List<Runnable>> due = new HashMap<>();
+
+    LanePools(String name, int applyThreads) {
+        this.name = name;
+        this.loops =
+                pool(
+                        "loop",
+                        Math.min(LOOP_THREADS_MAX, Runtime.getRuntime().availableProcessors()));
+        this.blockingLoops = pool("generations", BLOCKING_LOOP_THREADS);
+        this.apply = pool("apply", applyThreads);
+        this.storage = pool("storage", STORAGE_THREADS);
+        this.background = pool("background", BACKGROUND_THREADS);
+        this.timer =
+                new ScheduledThreadPoolExecutor(
+                        1,
+                        DaemonThreads.factory(name + "-timer", thread -> {}),
+                        new ThreadPoolExecutor.DiscardPolicy());
+        timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+    }
+
+    private ThreadPoolExecutor pool(String kind, int threads) {
+        ThreadPoolExecutor pool =
+                new ThreadPoolExecutor(
+                        threads,
+                        threads,
+                        IDLE_SECONDS,
+                        TimeUnit.SECONDS,
+                        new LinkedBlockingQueue<>(),
+                        DaemonThreads.factory(name + "-" + kind, thread -> {}),
+                        new ThreadPoolExecutor.DiscardPolicy());
+        pool.allowCoreThreadTimeOut(true);
+        return pool;
+    }
+
+    @Override
+    public Lanes lanes() {
+        return new PooledLanes(false);
+    }
+
+    @Override
+    public Lanes blockingLanes() {
+        return new PooledLanes(true);
+    }
+
+    @Override
+    public Lanes ownLanes(String purpose) {
+        return new ThreadLanes(name + "-" + purpose);
+    }
+
+    private void schedule(long delayNanos, Runnable task) {
+        long now = System.nanoTime();
+        long at = Math.floorDiv(now + delayNanos, TIMER_NANOS) + 1;
+        boolean isFirst;
+        synchronized (due) {
+            List<Runnable> tasks = due.computeIfAbsent(at, absent -> new ArrayList<>());
+            isFirst = tasks.isEmpty();
+            tasks.add(task);
+        }
+        if (isFirst) {
+            timer.schedule(() -> fire(at), at * TIMER_NANOS - now, TimeUnit.NANOSECONDS);
+        }
+    }
+
+    private void fire(long at) {
+        List<Runnable> tasks;
+        synchronized (due) {
+            tasks = Objects.requireNonNull(due.remove(at));
+        }
+        tasks.forEach(Runnable::run);
+    }
+
+    @Override
+    public void close() {
+        List<ExecutorService> all =
+                List.of(timer, loops, blockingLoops, apply, storage, background);
+        all.forEach(ExecutorService::shutdown);
+        try {
+            for (ExecutorService pool : all) {
+                // The lanes have waited for their tasks, so only a state machine that hangs takes
+                // longer.
+                pool.awaitTermination(1, TimeUnit.SECONDS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private final class PooledLanes implements Lanes {
+        private final boolean mayBlock;
+        private final SerialLane loop;
+        private final SerialLane applyLane = new SerialLane(apply);
+        private final SerialLane storageLane = new SerialLane(storage);
+        private final SerialLane backgroundLane = new SerialLane(background);
+
+        PooledLanes(boolean mayBlock) {
+            this.mayBlock = mayBlock;
+            this.loop = new SerialLane(mayBlock ? blockingLoops : loops);
+        }
+
+        @Override
+        public void loop(Runnable task) {
+            loop.execute(task);
+        }
+
+        @Override
+        public void loopHere(Runnable task) {
+            loop.runUnlessClosed(task);
+        }
+
+        @Override
+        public void loopAfter(long delayNanos, Runnable task) {
+            schedule(
+                    delayNanos,
+                    mayBlock ? () -> loop.execute(task) : () -> loop.executeHereIfIdle(task));
+        }
+
+        @Override
+        public void apply(Runnable task) {
+            applyLane.execute(task);
+        }
+
+        @Override
+        public void storage(Runnable task) {
+            storageLane.execute(task);
+        }
+
+        @Override
+        public void background(Runnable task) {
+            backgroundLane.execute(task);
+        }
+
+        @Override
+        public long nanoTime() {
+            return System.nanoTime();
+        }
+
+        @Override
+        public void close() {
+            List<SerialLane> all = List.of(loop, applyLane, storageLane, backgroundLane);
+            all.forEach(SerialLane::close);
+            long deadline = System.nanoTime() + CLOSE_NANOS;
+            all.forEach(lane -> lane.awaitEnd(deadline));
+        }
+    }
+}

@@ -1,0 +1,26 @@
+package io.quorate.runtime.host;
+
+/** Creates the lanes of a node's groups. The simulator's lanes run in virtual time. */
+public interface LaneSource extends AutoCloseable {
+
+    /**
+     * Creates a source with a fixed number of threads, of which {@code applyThreads} run state
+     * machines.
+     */
+    static LaneSource withThreads(String name, int applyThreads) {
+        return new LanePools(name, applyThreads);
+    }
+
+    /** Lanes whose loop does not block. */
+    Lanes lanes();
+
+    /** Lanes whose loop may block on the disk. */
+    Lanes blockingLanes();
+
+    /** Lanes with threads of their own, for work of the node that must not wait for any group. */
+    Lanes ownLanes(String purpose);
+
+    /** Stops the shared threads. Call it after all lanes are closed. */
+    @Override
+    void close();
+}

@@ -1,0 +1,80 @@
+package io.quorate.runtime.host;
+
+import io.quorate.api.ConsensusError;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * The memory that the groups of a node share. A share may grow only while it is smaller than the
+ * memory that is still free. So one group takes at most half, {@code n} groups take equal parts,
+ * and a newcomer always finds some. Thread-safe.
+ */
+public final class MemoryBudget {
+
+    /** The memory that a request takes besides its command. */
+    private static final int OVERHEAD_BYTES = 256;
+
+    /** The size of a closed share: no sum of additions makes it positive. */
+    private static final long CLOSED = Long.MIN_VALUE / 2;
+
+    private final long bytesMax;
+    private final AtomicLong used = new AtomicLong();
+
+    /** Creates a budget; {@link Long#MAX_VALUE} counts nothing. */
+    public MemoryBudget(long bytesMax) {
+        this.bytesMax = bytesMax;
+    }
+
+    /** Opens an empty share. */
+    public Share open() {
+        return new Share();
+    }
+
+    /** The bytes that all shares hold. */
+    public long usedBytes() {
+        return used.get();
+    }
+
+    /** The requests of one queue. */
+    public final class Share {
+        private final AtomicLong own = new AtomicLong();
+
+        private Share() {}
+
+        /** Counts a request with a command of this size, if it fits. */
+        public boolean tryAdd(int commandBytes) {
+            if (bytesMax == Long.MAX_VALUE) {
+                return true;
+            }
+            long bytes = (long) OVERHEAD_BYTES + commandBytes;
+            if (Math.max(0, own.get()) + bytes > bytesMax - used.get()) {
+                return false;
+            }
+            change(bytes);
+            return true;
+        }
+
+        /** Stops counting a request. */
+        public void remove(int commandBytes) {
+            if (bytesMax != Long.MAX_VALUE) {
+                change(-((long) OVERHEAD_BYTES + commandBytes));
+            }
+        }
+
+        private void change(long bytes) {
+            if (own.addAndGet(bytes) >= 0) {
+                used.addAndGet(bytes);
+            }
+        }
+
+        /** The error for a request that does not fit. */
+        public ConsensusError overloaded() {
+            return new ConsensusError.Overloaded(
+                    "this group's share of the node's memory for requests", bytesMax);
+        }
+
+        /** Stops counting all requests, and ignores later changes. */
+        public void close() {
+            used.addAndGet(-Math.max(0, own.getAndSet(CLOSED)));
+        }
+    }
+}

@@ -1,0 +1,59 @@
+package io.quorate.runtime.host;
+
+import io.quorate.api.EngineContext;
+
+/** The memory, snapshots and transfers that the groups of a node share. */
+public final class NodeBudget {
+
+    /** The most snapshots that are being taken at once, and the most that are being received. */
+    static final int SNAPSHOTS_MAX = 4;
+
+    /** The most groups that are sending a snapshot at once. */
+    private static final int SENDERS_MAX = 8;
+
+    private final MemoryBudget requests;
+    private final Permits taking;
+    private final Permits receiving;
+    private final Permits sending;
+
+    /** Creates the budgets of a node, with this much memory for requests and messages. */
+    public NodeBudget(long requestBytesMax) {
+        this(requestBytesMax, SNAPSHOTS_MAX, SENDERS_MAX);
+    }
+
+    private NodeBudget(long requestBytesMax, int snapshots, int senders) {
+        this.requests = new MemoryBudget(requestBytesMax);
+        this.taking = new Permits(snapshots);
+        this.receiving = new Permits(snapshots);
+        this.sending = new Permits(senders);
+    }
+
+    /**
+     * The budgets of a context's node; without limits for a replica that has its node to itself.
+     */
+    public static NodeBudget of(EngineContext context) {
+        return GroupHost.of(context)
+                .map(GroupHost::budget)
+                .orElseGet(() -> new NodeBudget(Long.MAX_VALUE, 1, 1));
+    }
+
+    /**
+     * The memory for commands that wait for their outcome, and for messages that wait to be
+     * processed.
+     */
+    public MemoryBudget requests() {
+        return requests;
+    }
+
+    Permits.Holder toTakeSnapshots() {
+        return taking.new Holder();
+    }
+
+    Permits.Holder toReceiveSnapshots() {
+        return receiving.new Holder();
+    }
+
+    Permits.Holder toSendSnapshots() {
+        return sending.new Holder();
+    }
+}

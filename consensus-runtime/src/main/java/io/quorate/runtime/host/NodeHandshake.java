@@ -1,0 +1,86 @@
+package io.quorate.runtime.host;
+
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
+import io.quorate.api.EngineContext;
+import io.quorate.api.Envelope;
+import io.quorate.api.NodeId;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One {@link BootHandshake} for all groups of a node. Used on the loop lane of the given lanes,
+ * except for {@link #begin}.
+ */
+public final class NodeHandshake {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeHandshake.class);
+
+    private final BootHandshake handshake;
+
+    /**
+     * @param context has the node's transport and storage, a reserved group, and only this node as
+     *     a member
+     * @param onFailure receives {@link ConsensusError.Amnesia}, or the error of a failed write
+     */
+    public NodeHandshake(EngineContext context, Lanes lanes, Consumer<ConsensusError> onFailure) {
+        this.handshake =
+                new BootHandshake(
+                        context,
+                        lanes,
+                        new Counters(),
+                        new Supervisor() {
+                            @Override
+                            public void onLoop(Runnable action) {
+                                lanes.loop(action);
+                            }
+
+                            @Override
+                            public void stopFor(Throwable cause) {
+                                onFailure.accept(
+                                        cause instanceof ConsensusException known
+                                                ? known.error()
+                                                : new ConsensusError.InvariantBroken(
+                                                        cause.toString()));
+                            }
+                        },
+                        message -> {});
+    }
+
+    /**
+     * Durably records this boot.
+     *
+     * @param progress a number that only a loss of data lowers
+     */
+    public void begin(long progress) {
+        handshake.begin(progress);
+    }
+
+    /** Handles an envelope of the context's group. */
+    public void receive(Envelope envelope) {
+        Runnable handler;
+        try {
+            handler = handshake.read(envelope.from(), envelope.kind(), envelope.payload());
+        } catch (IllegalArgumentException e) {
+            LOG.warn("node {} sent an invalid message: {}", envelope.from(), e.getMessage());
+            return;
+        }
+        handler.run();
+    }
+
+    /**
+     * Introduces this boot to the peers that do not know it, and reports the progress to the
+     * others.
+     */
+    public void onTick(Collection<NodeId> peers, long progress) {
+        peers.stream().filter(peer -> !isKnownTo(peer)).forEach(handshake::introduce);
+        handshake.onTick(List.of(), progress);
+    }
+
+    /** Whether a peer has acknowledged this boot, so that the groups may send to it. */
+    public boolean isKnownTo(NodeId peer) {
+        return handshake.isKnownTo(peer);
+    }
+}

@@ -1,0 +1,43 @@
+package io.quorate.runtime.host;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Member;
+import io.quorate.api.NodeId;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides to which peers a replica may send. {@link BootHandshake} documents the methods. The
+ * defaults admit all, for a node that has one {@link NodeHandshake} for all its groups.
+ */
+interface PeerGate {
+    PeerGate OPEN = new PeerGate() {};
+
+    default void begin(long lsn) {}
+
+    default boolean maySendTo(NodeId peer) {
+        return true;
+    }
+
+    default boolean isKnownTo(NodeId peer) {
+        return true;
+    }
+
+    default boolean isKnownToMajority(int members) {
+        return true;
+    }
+
+    default void onTick(List<Member> members, long durableLsn) {}
+
+    default long quietTicks() {
+        return Long.MAX_VALUE;
+    }
+
+    default Runnable read(NodeId from, int kind, Bytes payload) {
+        throw new IllegalArgumentException("kind " + kind);
+    }
+
+    default @Nullable String peerDataLoss() {
+        return null;
+    }
+}

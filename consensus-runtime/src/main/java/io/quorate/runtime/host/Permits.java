@@ -1,0 +1,78 @@
+package io.quorate.runtime.host;
+
+import java.util.LinkedHashMap;
+import java.util.Objects;
+
+/**
+ * Limits how many replicas of a node do something at once. Those that wait take turns. Thread-safe.
+ */
+final class Permits {
+    private final LinkedHashMap<Holder, Runnable> waiting = new LinkedHashMap<>();
+    private int free;
+
+    Permits(int count) {
+        this.free = count;
+    }
+
+    /** Holds at most one permit. */
+    final class Holder {
+        private volatile boolean isHeld;
+        private boolean isClosed;
+
+        /** Takes a permit if it has none and one is free, and returns whether it has one. */
+        boolean tryAcquire() {
+            synchronized (Permits.this) {
+                if (!isHeld && !isClosed && free > 0) {
+                    free--;
+                    isHeld = true;
+                }
+                return isHeld;
+            }
+        }
+
+        /**
+         * As {@link #tryAcquire}. If none is free, {@code granted} runs later, on the thread that
+         * passes its permit on.
+         */
+        boolean acquireOrQueue(Runnable granted) {
+            synchronized (Permits.this) {
+                if (!tryAcquire() && !isClosed) {
+                    waiting.put(this, granted);
+                }
+                return isHeld;
+            }
+        }
+
+        /** Gives up the permit, if it has one. */
+        void release() {
+            if (isHeld) {
+                passOn().run();
+            }
+        }
+
+        private Runnable passOn() {
+            synchronized (Permits.this) {
+                if (!isHeld) {
+                    return () -> {};
+                }
+                isHeld = false;
+                if (waiting.isEmpty()) {
+                    free++;
+                    return () -> {};
+                }
+                Holder next = waiting.keySet().iterator().next();
+                next.isHeld = true;
+                return Objects.requireNonNull(waiting.remove(next));
+            }
+        }
+
+        /** Gives up the permit or the wait for it, and takes none from now on. */
+        void close() {
+            synchronized (Permits.this) {
+                isClosed = true;
+                waiting.remove(this);
+            }
+            release();
+        }
+    }
+}

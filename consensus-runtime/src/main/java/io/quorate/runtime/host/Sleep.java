@@ -1,0 +1,39 @@
+package io.quorate.runtime.host;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.NodeId;
+import io.quorate.api.ReadMode;
+
+/**
+ * When a replica stops its ticks. {@link GroupSleep} documents the methods. The defaults are those
+ * of a replica that never sleeps. Used on the loop lane.
+ */
+interface Sleep {
+    Sleep NEVER = new Sleep() {};
+
+    default void begin() {}
+
+    default void onRequest() {}
+
+    default void onMessage() {}
+
+    default void onTicks(long count) {}
+
+    default ReadMode adjust(ReadMode mode) {
+        return mode;
+    }
+
+    default Runnable read(NodeId from, int kind, Bytes payload) {
+        throw new IllegalArgumentException("kind " + kind);
+    }
+
+    default void onEffects() {}
+
+    default void endBatch() {}
+
+    default void onStopped() {}
+
+    default boolean isAsleep() {
+        return false;
+    }
+}

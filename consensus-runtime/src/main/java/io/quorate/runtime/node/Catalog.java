@@ -1,0 +1,137 @@
+package io.quorate.runtime.node;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.LogListener;
+import io.quorate.api.ReplicaLog;
+import io.quorate.runtime.Invariant;
+import io.quorate.runtime.storage.SharedStorage;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/**
+ * The list of a node's groups, with their metadata records. It is a log in the shared storage, so
+ * its changes share the groups' syncs. Thread-safe.
+ *
+ * <p>Invariant: a change is durable before any record that a group appends later. So only a caller
+ * that relies on a change in another way must {@link #awaitDurable wait} for it.
+ */
+final class Catalog {
+
+    /** The log is rewritten once it has this many records more than twice the entries. */
+    private static final int SPARE_RECORDS = 64;
+
+    private final SharedStorage storage;
+    private final CatalogContents contents = new CatalogContents();
+    private final ReplicaLog log;
+
+    /** The first and the last record of the last rewrite. */
+    private long rewrittenFrom;
+
+    private long rewrittenTo;
+
+    /** Reads the catalog, and frees the logs that a crash has left without an entry. */
+    Catalog(SharedStorage storage, Consumer<ConsensusError> onFailure) {
+        this.storage = storage;
+        this.log =
+                storage.storage()
+                        .openLog(
+                                SharedStorage.CATALOG,
+                                new LogListener() {
+                                    @Override
+                                    public void durable(long lsn) {
+                                        releaseRewritten(lsn);
+                                    }
+
+                                    @Override
+                                    public void failed(ConsensusError error) {
+                                        onFailure.accept(error);
+                                    }
+                                });
+        log.replay((lsn, record) -> contents.apply(record));
+        rewrittenFrom = log.firstLsn();
+        storage.retainOnly(
+                contents.all().stream()
+                        .flatMap(replica -> replica.logs().values().stream())
+                        .collect(Collectors.toSet()));
+    }
+
+    /** For lookups only. */
+    CatalogContents contents() {
+        return contents;
+    }
+
+    /**
+     * @throws ConsensusException with {@link ConsensusError.Invalid} if the node does not store the
+     *     group
+     */
+    StoredReplica get(int group) {
+        StoredReplica replica = contents.get(group);
+        if (replica == null) {
+            throw new ConsensusError.Invalid(
+                            "this node does not store group " + group + "; add it, or join it")
+                    .asException();
+        }
+        return replica;
+    }
+
+    synchronized Lineage nextLineage(int group, long founders) {
+        return contents.next(group, founders);
+    }
+
+    /** Stores a new replica with an empty log. */
+    void add(int group, Lineage lineage, boolean hasMet, long joinedAt, Founding founding) {
+        Map<Integer, Integer> logs = Map.of(group, storage.allocate(founding.engine()));
+        synchronized (this) {
+            Invariant.check(contents.get(group) == null, "group %d is added twice", group);
+            append(
+                    CatalogContents.put(
+                            new StoredReplica(
+                                    group, lineage, hasMet, joinedAt, founding, logs, Map.of())));
+        }
+    }
+
+    synchronized void update(int group, UnaryOperator<StoredReplica> change) {
+        StoredReplica before = get(group);
+        StoredReplica after = change.apply(before);
+        if (!after.equals(before)) {
+            append(CatalogContents.put(after));
+        }
+    }
+
+    /** Removes a closed group durably, and then frees its logs. */
+    void remove(int group) {
+        StoredReplica removed;
+        synchronized (this) {
+            removed = get(group);
+            append(CatalogContents.remove(group, removed.lineage()));
+        }
+        awaitDurable();
+        new TreeSet<>(removed.logs().values()).forEach(storage::destroy);
+    }
+
+    /** Blocks until all changes so far are durable. */
+    void awaitDurable() {
+        storage.awaitDurable(SharedStorage.CATALOG);
+    }
+
+    private void append(Bytes record) {
+        long lsn = log.append(List.of(record));
+        contents.apply(record);
+        if (lsn - rewrittenFrom > 2L * contents.size() + SPARE_RECORDS) {
+            rewrittenFrom = lsn + 1;
+            rewrittenTo = log.append(contents.records());
+        }
+    }
+
+    private synchronized void releaseRewritten(long durableLsn) {
+        if (rewrittenTo > 0 && durableLsn >= rewrittenTo) {
+            log.release(rewrittenFrom);
+            rewrittenTo = 0;
+        }
+    }
+}

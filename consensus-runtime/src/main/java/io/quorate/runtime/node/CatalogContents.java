@@ -1,0 +1,120 @@
+package io.quorate.runtime.node;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.ConsensusError;
+import io.quorate.runtime.support.Fields;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The groups of a node, and the lives of those that were removed, as the records of its {@link
+ * Catalog} build them. Any thread may look up a group; changes must not overlap.
+ */
+final class CatalogContents {
+    private static final int REPLICA = 1;
+    private static final int REMOVED = 2;
+    private static final int LIFE = 3;
+
+    private record Founded(int group, long founders) {}
+
+    private final Map<Integer, StoredReplica> replicas = new ConcurrentHashMap<>();
+
+    /** The last life that is over. */
+    private final Map<Founded, Integer> lives =
+            new TreeMap<>(
+                    Comparator.comparingInt(Founded::group).thenComparingLong(Founded::founders));
+
+    @Nullable StoredReplica get(int group) {
+        return replicas.get(group);
+    }
+
+    Collection<StoredReplica> all() {
+        return replicas.values();
+    }
+
+    /** The number of records that {@link #records} returns. */
+    int size() {
+        return replicas.size() + lives.size();
+    }
+
+    /** The lineage of a new group, which follows all that this node has had. */
+    Lineage next(int group, long founders) {
+        return new Lineage(founders, lives.getOrDefault(new Founded(group, founders), 0) + 1);
+    }
+
+    /** The record that stores or replaces an entry. */
+    static Bytes put(StoredReplica replica) {
+        return Fields.write(
+                out -> {
+                    out.writeByte(REPLICA);
+                    replica.writeTo(out);
+                });
+    }
+
+    /** The record that removes an entry, and marks a life as over. */
+    static Bytes remove(int group, Lineage over) {
+        return life(REMOVED, group, over);
+    }
+
+    private static Bytes life(int kind, int group, Lineage over) {
+        return Fields.write(
+                out -> {
+                    out.writeByte(kind);
+                    out.writeInt(group);
+                    over.writeTo(out);
+                });
+    }
+
+    /** Records that build these contents, also on top of any suffix of the earlier ones. */
+    List<Bytes> records() {
+        List<Bytes> records = new ArrayList<>();
+        lives.forEach(
+                (founded, life) ->
+                        records.add(
+                                life(LIFE, founded.group, new Lineage(founded.founders, life))));
+        new TreeMap<>(replicas).values().forEach(replica -> records.add(put(replica)));
+        return records;
+    }
+
+    /**
+     * @throws ConsensusException with {@link ConsensusError.Mismatch} if a newer build has written
+     *     the record
+     */
+    void apply(Bytes record) {
+        Fields.read(
+                record,
+                in -> {
+                    int kind = in.readByte();
+                    switch (kind) {
+                        case REPLICA -> {
+                            StoredReplica replica = StoredReplica.readFrom(in);
+                            replicas.put(replica.group(), replica);
+                        }
+                        case REMOVED -> replicas.remove(readLife(in));
+                        case LIFE -> readLife(in);
+                        default ->
+                                throw new ConsensusError.Mismatch(
+                                                "kind of record in the list of groups",
+                                                "1 to " + LIFE,
+                                                Integer.toString(kind))
+                                        .asException();
+                    }
+                    return kind;
+                });
+    }
+
+    private int readLife(DataInputStream in) throws IOException {
+        int group = in.readInt();
+        Lineage over = Lineage.readFrom(in);
+        lives.merge(new Founded(group, over.founders()), over.life(), Math::max);
+        return group;
+    }
+}

@@ -1,0 +1,33 @@
+package io.quorate.runtime.node;
+
+import io.quorate.api.Member;
+import io.quorate.runtime.support.Fields;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * How a replica began.
+ *
+ * @param engine the engine of the group's first generation
+ * @param settings the group's settings for that engine
+ * @param members the first members; for a replica that has joined, the members at that time
+ */
+record Founding(String engine, Map<String, String> settings, List<Member> members) {
+    Founding {
+        settings = Map.copyOf(settings);
+        members = List.copyOf(members);
+    }
+
+    void writeTo(DataOutputStream out) throws IOException {
+        out.writeUTF(engine);
+        Fields.settings(out, settings);
+        Fields.members(out, members);
+    }
+
+    static Founding readFrom(DataInputStream in) throws IOException {
+        return new Founding(in.readUTF(), Fields.settings(in), Fields.members(in));
+    }
+}

@@ -1,0 +1,380 @@
+package io.quorate.runtime.node;
+
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
+import io.quorate.api.EngineStatus;
+import io.quorate.api.Member;
+import io.quorate.api.Membership;
+import io.quorate.api.MembershipChange;
+import io.quorate.api.NodeStatus;
+import io.quorate.api.PeerLink;
+import io.quorate.api.ReplicaNode;
+import io.quorate.api.ReplicaRuntime;
+import io.quorate.api.StateMachine;
+import io.quorate.api.Transport;
+import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.host.NodeBudget;
+import io.quorate.runtime.storage.SharedStorage;
+import io.quorate.runtime.storage.WalStorageProvider;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A node with many groups, on a given storage, transport and environment. It adds, opens and
+ * removes groups; {@link NodeLoop} does the rest. Thread-safe.
+ */
+public final class GroupNode implements ReplicaRuntime.Node {
+    private static final Logger LOG = LoggerFactory.getLogger(GroupNode.class);
+
+    private final NodeParts node;
+    private final GroupSettings settings;
+    private final NodeLoop loop;
+    private final NodeRepair repair;
+    private final Map<Integer, HostedGroup> open = new ConcurrentHashMap<>();
+
+    /** The groups that are being added, opened, joined or removed. Guarded by this. */
+    private final Set<Integer> changing = new HashSet<>();
+
+    private volatile @Nullable ConsensusError failure;
+
+    /** Guarded by this. */
+    private boolean isClosed;
+
+    private GroupNode(
+            ReplicaRuntime.NodePlan plan,
+            NodeEnvironment environment,
+            SharedStorage storage,
+            Transport transport) {
+        Lanes control = environment.lanes().ownLanes("heartbeats");
+        this.node =
+                new NodeParts(
+                        plan,
+                        environment,
+                        storage,
+                        new Catalog(storage, this::fail),
+                        transport,
+                        new PeerNodes(plan.self().id(), plan.nodes(), transport, control::nanoTime),
+                        new NodeBudget(plan.nodeLimits().requestBytesMax()),
+                        control);
+        this.settings = new GroupSettings(environment.engines(), plan.engineSettings());
+        this.loop =
+                new NodeLoop(
+                        node,
+                        open,
+                        () -> plan.balancesLeaders() && !settings.hasPriority(),
+                        this::fail);
+        this.repair = new NodeRepair(node, open::get, this::fail);
+    }
+
+    /**
+     * Starts a node, and its transport. From a successful start on, the node closes the storage,
+     * the transport and the environment's lanes.
+     */
+    public static GroupNode start(
+            ReplicaRuntime.NodePlan plan,
+            NodeEnvironment environment,
+            SharedStorage storage,
+            Transport transport) {
+        GroupNode started = new GroupNode(plan, environment, storage, transport);
+        try {
+            started.loop.start();
+            started.repair.start();
+            transport.start();
+            return started;
+        } catch (RuntimeException e) {
+            started.node.control().close();
+            started.repair.close();
+            throw e;
+        }
+    }
+
+    @Override
+    public ReplicaRuntime.Group add(
+            int group,
+            List<Member> members,
+            String engine,
+            Map<String, String> ofGroup,
+            StateMachine state) {
+        return changing(
+                group,
+                () -> {
+                    Founding founding = new Founding(engine, ofGroup, members);
+                    settings.of(founding);
+                    long founders = Lineage.hashOf(members, engine);
+                    StoredReplica stored = node.catalog().contents().get(group);
+                    if (stored == null) {
+                        requireKnownAddresses(members);
+                        // A sole voter decides without meeting anybody.
+                        boolean decidesAlone =
+                                Membership.initial(members).voters().equals(List.of(node.self()));
+                        node.catalog()
+                                .add(
+                                        group,
+                                        node.catalog().nextLineage(group, founders),
+                                        decidesAlone,
+                                        0,
+                                        founding);
+                    } else if (stored.lineage().founders() == founders) {
+                        node.catalog().update(group, replica -> replica.withSettings(ofGroup));
+                    } else {
+                        throw invalid(
+                                "this node stores a group "
+                                        + group
+                                        + " that began with other members or another engine; open it, or remove it first");
+                    }
+                    node.catalog().awaitDurable();
+                    return start(group, state);
+                });
+    }
+
+    private void requireKnownAddresses(List<Member> members) {
+        for (Member member : members) {
+            Optional<String> known =
+                    node.peers()
+                            .addressOf(member.id())
+                            .filter(address -> !address.equals(member.address()));
+            if (known.isPresent()) {
+                throw invalid(
+                        "node "
+                                + member.id()
+                                + " is at "
+                                + known.get()
+                                + ", not at "
+                                + member.address()
+                                + "; an ID names the same node in all groups");
+            }
+        }
+    }
+
+    @Override
+    public ReplicaRuntime.Group open(int group, StateMachine state) {
+        return changing(group, () -> start(group, state));
+    }
+
+    private HostedGroup start(int number, StateMachine state) {
+        HostedGroup group =
+                new HostedGroup(
+                        node.catalog().get(number),
+                        state,
+                        settings,
+                        node,
+                        closed -> open.remove(number, closed));
+        group.start();
+        open.put(number, group);
+        loop.onGroupOpened();
+        ConsensusError why = failure;
+        if (why != null) {
+            group.fail(why);
+            throw why.asException();
+        }
+        return group;
+    }
+
+    @Override
+    public Optional<CompletableFuture<Void>> repairSnapshot(int group) {
+        return node.plan().storageSettings().bool(WalStorageProvider.REPAIR)
+                ? Optional.ofNullable(node.catalog().contents().get(group))
+                        .flatMap(repair::repairSnapshot)
+                : Optional.empty();
+    }
+
+    @Override
+    public CompletableFuture<Void> requestJoin(int group, List<Member> members) {
+        CompletableFuture<NodeMessage.Granted> granted =
+                changing(
+                        group,
+                        () -> {
+                            requireKnownAddresses(members);
+                            Member self = node.plan().self();
+                            Member learner =
+                                    new Member(
+                                            self.id(),
+                                            self.address(),
+                                            self.clientAddress(),
+                                            Member.Role.LEARNER);
+                            return loop.askLeader(
+                                    members, id -> new NodeMessage.Join(group, id, learner));
+                        });
+        CompletableFuture<Void> stored =
+                granted.thenAcceptAsync(
+                        joined -> changing(group, () -> store(group, joined)),
+                        node.control()::storage);
+        stored.whenComplete((done, failed) -> granted.cancel(false));
+        return stored;
+    }
+
+    private boolean store(int group, NodeMessage.Granted joined) {
+        if (node.catalog().contents().get(group) != null) {
+            throw invalid("group " + group + " was added while this node was joining it");
+        }
+        settings.of(joined.founding());
+        node.catalog().add(group, joined.lineage(), true, joined.position(), joined.founding());
+        node.catalog().awaitDurable();
+        return true;
+    }
+
+    @Override
+    public CompletableFuture<Void> requestChange(int group, MembershipChange change) {
+        HostedGroup replica = open.get(group);
+        if (replica == null) {
+            throw invalid(
+                    "group "
+                            + group
+                            + " is not open on this node; call this on one of its members");
+        }
+        requireKnownAddresses(change.members());
+        List<Member> members = new ArrayList<>(replica.engine().status().membership().members());
+        members.addAll(change.members());
+        CompletableFuture<NodeMessage.Granted> granted =
+                loop.askLeader(
+                        members,
+                        id ->
+                                new NodeMessage.Change(
+                                        group, id, replica.admission().lineage(), change));
+        CompletableFuture<Void> changed = granted.thenRun(() -> {});
+        changed.whenComplete((done, failed) -> granted.cancel(false));
+        return changed;
+    }
+
+    @Override
+    public void remove(int group) {
+        changing(
+                group,
+                () -> {
+                    boolean isStored = node.catalog().contents().get(group) != null;
+                    if (isStored) {
+                        node.catalog().remove(group);
+                    }
+                    return isStored;
+                });
+    }
+
+    /** Runs a change of a closed group, which no other change of it may overlap. */
+    private <T> T changing(int group, Supplier<T> change) {
+        if (group < 0 || group > ReplicaNode.GROUP_MAX) {
+            throw invalid(
+                    "a group's number is from 0 to " + ReplicaNode.GROUP_MAX + ", not " + group);
+        }
+        synchronized (this) {
+            ConsensusError why = isClosed ? new ConsensusError.Closed() : failure;
+            if (why != null) {
+                throw why.asException();
+            }
+            if (open.containsKey(group) || !changing.add(group)) {
+                throw invalid(
+                        "group " + group + " is open, or another thread is opening or removing it");
+            }
+        }
+        try {
+            return change.get();
+        } finally {
+            synchronized (this) {
+                changing.remove(group);
+                notifyAll();
+            }
+        }
+    }
+
+    private static ConsensusException invalid(String problem) {
+        return new ConsensusError.Invalid(problem).asException();
+    }
+
+    @Override
+    public SortedSet<Integer> groups() {
+        return Collections.unmodifiableSortedSet(
+                node.catalog().contents().all().stream()
+                        .map(StoredReplica::group)
+                        .collect(Collectors.toCollection(TreeSet::new)));
+    }
+
+    @Override
+    public NodeStatus status() {
+        List<HostedGroup> groups = List.copyOf(open.values());
+        List<EngineStatus> all = groups.stream().map(group -> group.engine().status()).toList();
+        return new NodeStatus(
+                node.catalog().contents().all().size(),
+                all.size(),
+                count(all, EngineStatus::leading),
+                count(all, status -> status.leader().isEmpty()),
+                count(groups, HostedGroup::isAsleep),
+                count(all, status -> status.failure().isPresent()),
+                node.budget().requests().usedBytes(),
+                node.storage().segmentBytes(),
+                node.storage().batches(),
+                Optional.ofNullable(failure));
+    }
+
+    private static <T> int count(List<T> all, Predicate<T> which) {
+        return (int) all.stream().filter(which).count();
+    }
+
+    @Override
+    public List<PeerLink> links() {
+        return node.transport().links();
+    }
+
+    /**
+     * Stops all groups, because the storage has failed, is damaged, or has lost data. May be called
+     * on any thread.
+     */
+    private void fail(ConsensusError why) {
+        synchronized (this) {
+            if (failure != null || isClosed) {
+                return;
+            }
+            failure = why;
+        }
+        LOG.error(
+                "node {} stops, and a restart repairs what it can: {}", node.self(), why.message());
+        loop.stop();
+        node.control()
+                .background(() -> List.copyOf(open.values()).forEach(group -> group.fail(why)));
+    }
+
+    @Override
+    public void close() {
+        if (!beginClose()) {
+            return;
+        }
+        loop.stop();
+        node.control().close();
+        loop.close();
+        try {
+            List.copyOf(open.values()).forEach(HostedGroup::close);
+        } finally {
+            repair.close();
+            node.transport().close();
+            node.storage().close();
+            node.environment().lanes().close();
+        }
+    }
+
+    /** Refuses further changes, and waits for those under way. Returns false the second time. */
+    private synchronized boolean beginClose() {
+        boolean wasOpen = !isClosed;
+        isClosed = true;
+        try {
+            while (!changing.isEmpty()) {
+                wait();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return wasOpen;
+    }
+}

@@ -1,0 +1,106 @@
+package io.quorate.runtime.node;
+
+import io.quorate.api.ConsensusError;
+import io.quorate.api.EngineProvider;
+import io.quorate.api.Membership;
+import io.quorate.api.Setting;
+import io.quorate.api.SettingProblem;
+import io.quorate.api.Settings;
+import io.quorate.runtime.generation.Engines;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The settings with which a node runs the engine of a group. In order of precedence: the group's,
+ * the node's, smaller caches than a replica on its own has, and the engine's defaults.
+ */
+final class GroupSettings {
+
+    /** The sizes that each group may fill while it is awake, in whichever engine has them. */
+    private static final Map<String, String> SMALLER =
+            Map.of(
+                    "log_cache_bytes",
+                    "4MiB",
+                    "cache_bytes",
+                    "4MiB",
+                    "apply_ahead_bytes_max",
+                    "4MiB",
+                    "catch_up_bytes_max",
+                    "256MiB");
+
+    private static final String PRIORITY = "priority";
+
+    private record Key(String engine, Map<String, String> ofGroup) {}
+
+    private final Map<String, Map<String, String>> ofNode = new TreeMap<>();
+    private final Engines engines;
+
+    /** Lets groups with equal settings share one object. */
+    private final Map<Key, Settings> known = new ConcurrentHashMap<>();
+
+    private volatile boolean hasPriority;
+
+    GroupSettings(List<EngineProvider> providers, Map<String, Map<String, String>> given) {
+        for (EngineProvider provider : providers) {
+            Map<String, String> values = new HashMap<>(SMALLER);
+            values.keySet().retainAll(provider.settings().stream().map(Setting::key).toList());
+            values.putAll(given.getOrDefault(provider.name(), Map.of()));
+            ofNode.put(provider.name(), Map.copyOf(values));
+            hasPriority |= values.containsKey(PRIORITY);
+        }
+        this.engines = new Engines(providers, name -> ofNode.getOrDefault(name, Map.of()));
+    }
+
+    Engines engines() {
+        return engines;
+    }
+
+    /**
+     * @throws ConsensusException with {@link ConsensusError.Invalid} if the engine is missing, or a
+     *     setting is wrong for it or for these members
+     */
+    Settings of(Founding founding) {
+        if (!ofNode.containsKey(founding.engine())) {
+            throw new ConsensusError.Invalid(
+                            "this node has no engine '"
+                                    + founding.engine()
+                                    + "', only "
+                                    + String.join(", ", ofNode.keySet())
+                                    + "; add its jar to the class path")
+                    .asException();
+        }
+        EngineProvider provider = engines.needed(founding.engine());
+        Settings settings =
+                known.computeIfAbsent(
+                        new Key(founding.engine(), founding.settings()),
+                        key -> {
+                            Map<String, String> values =
+                                    new HashMap<>(ofNode.getOrDefault(key.engine, Map.of()));
+                            values.putAll(key.ofGroup);
+                            return Settings.of(provider, values);
+                        });
+        SettingProblem.refuse(provider.problems(settings));
+        SettingProblem.refuse(provider.problems(settings, Membership.initial(founding.members())));
+        if (founding.settings().containsKey(PRIORITY)) {
+            hasPriority = true;
+        }
+        return settings;
+    }
+
+    /**
+     * Whether the node or any of its groups has set a priority, which balancing would work against.
+     */
+    boolean hasPriority() {
+        return hasPriority;
+    }
+
+    /** The settings that a node passes to one that joins: each has its own priority. */
+    static Map<String, String> forPeer(Map<String, String> ofGroup) {
+        Map<String, String> shared = new HashMap<>(ofGroup);
+        shared.remove(PRIORITY);
+        return shared;
+    }
+}

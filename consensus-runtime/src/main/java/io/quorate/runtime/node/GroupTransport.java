@@ -1,0 +1,172 @@
+package io.quorate.runtime.node;
+
+import io.quorate.api.Channel;
+import io.quorate.api.EngineStatus;
+import io.quorate.api.Envelope;
+import io.quorate.api.EnvelopeListener;
+import io.quorate.api.Member;
+import io.quorate.api.NodeId;
+import io.quorate.api.PeerLink;
+import io.quorate.api.ReservedGroups;
+import io.quorate.api.TlsStatus;
+import io.quorate.api.Transport;
+import java.util.List;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The node's transport as one group sees it. Its envelopes travel as {@link Frame}s, and its
+ * members are added to those of the other groups.
+ */
+final class GroupTransport implements Transport {
+
+    /** Callbacks to the group. */
+    interface Owner {
+        EngineStatus status();
+
+        /** Called before an envelope goes to the engine. */
+        void onEngineMessage();
+
+        /** Called when the group sends a submitted command or its outcome. */
+        void onSubmit();
+
+        /** Runs a listener that may block. */
+        void runBlocking(Runnable delivery);
+    }
+
+    private final int group;
+    private final Transport shared;
+    private final PeerNodes peers;
+    private final Admission admission;
+    private final Owner owner;
+    private final LongSupplier applied;
+    private volatile @Nullable EnvelopeListener engine;
+    private volatile @Nullable EnvelopeListener submit;
+
+    /** Guarded by this. */
+    private List<Member> members = List.of();
+
+    private volatile boolean isClosed;
+
+    GroupTransport(int group, Transport shared, PeerNodes peers, Admission admission, Owner owner) {
+        this.group = group;
+        this.shared = shared;
+        this.peers = peers;
+        this.admission = admission;
+        this.owner = owner;
+        this.applied = () -> owner.status().applied();
+    }
+
+    /** Delivers a frame of this group, on a thread of the transport. */
+    void deliver(Channel channel, Envelope outer, Frame frame) {
+        boolean isSubmit = outer.group() == ReservedGroups.HOSTED_SUBMIT;
+        EnvelopeListener listener = isSubmit ? submit : engine;
+        if (listener == null || !admission.admits(outer.from(), frame, applied)) {
+            return;
+        }
+        Envelope inner =
+                new Envelope(
+                        outer.cluster(),
+                        isSubmit ? ReservedGroups.SUBMIT : group,
+                        outer.generation(),
+                        outer.from(),
+                        outer.to(),
+                        outer.kind(),
+                        frame.message());
+        if (!isSubmit) {
+            owner.onEngineMessage();
+        }
+        if (listener.isPrompt()) {
+            listener.onEnvelope(channel, inner);
+        } else {
+            owner.runBlocking(() -> listener.onEnvelope(channel, inner));
+        }
+    }
+
+    @Override
+    public boolean send(Channel channel, Envelope inner) {
+        boolean isSubmit = inner.group() == ReservedGroups.SUBMIT;
+        if (isSubmit) {
+            owner.onSubmit();
+        }
+        if (isClosed || !admission.maySendTo(inner.to())) {
+            return false;
+        }
+        Frame frame =
+                new Frame(group, admission.lineage(), owner.status().decided(), inner.payload());
+        return shared.send(
+                channel,
+                new Envelope(
+                        inner.cluster(),
+                        isSubmit ? ReservedGroups.HOSTED_SUBMIT : ReservedGroups.HOSTED_ENGINES,
+                        inner.generation(),
+                        inner.from(),
+                        inner.to(),
+                        inner.kind(),
+                        frame.encode()));
+    }
+
+    @Override
+    public void listen(int number, EnvelopeListener listener) {
+        setListener(number, listener);
+    }
+
+    /** A delivery may still be under way; the engines' router and the sessions refuse it. */
+    @Override
+    public void unlisten(int number) {
+        setListener(number, null);
+    }
+
+    private void setListener(int number, @Nullable EnvelopeListener listener) {
+        if (number == ReservedGroups.SUBMIT) {
+            submit = listener;
+        } else {
+            engine = listener;
+        }
+    }
+
+    @Override
+    public synchronized void updatePeers(List<Member> next) {
+        if (!isClosed && !next.equals(members)) {
+            peers.replaceMembers(members, next);
+            members = List.copyOf(next);
+        }
+    }
+
+    @Override
+    public List<PeerLink> links() {
+        List<NodeId> own;
+        synchronized (this) {
+            own = members.stream().map(Member::id).toList();
+        }
+        return shared.links().stream().filter(link -> own.contains(link.peer())).toList();
+    }
+
+    /** Does nothing: the node has started the transport. */
+    @Override
+    public void start() {}
+
+    @Override
+    public String address() {
+        return shared.address();
+    }
+
+    @Override
+    public int payloadBytesMax() {
+        return shared.payloadBytesMax() - Frame.HEADER_BYTES;
+    }
+
+    @Override
+    public TlsStatus tls() {
+        return shared.tls();
+    }
+
+    /** Ends the group's use of the transport. */
+    @Override
+    public synchronized void close() {
+        updatePeers(List.of());
+        isClosed = true;
+        engine = null;
+        submit = null;
+    }
+}

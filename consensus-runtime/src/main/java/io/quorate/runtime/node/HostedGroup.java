@@ -1,0 +1,203 @@
+package io.quorate.runtime.node;
+
+import io.quorate.api.ConsensusError;
+import io.quorate.api.EngineContext;
+import io.quorate.api.EngineStatus;
+import io.quorate.api.Membership;
+import io.quorate.api.ReplicaRuntime;
+import io.quorate.api.StateMachine;
+import io.quorate.runtime.generation.SwitchableEngine;
+import io.quorate.runtime.host.HostedReplica;
+import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.session.ReplicaSessions;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An open group: the same sessions and switchable engine that a replica on its own has, on views of
+ * the node's storage, transport and threads.
+ */
+final class HostedGroup implements ReplicaRuntime.Group {
+    private final int number;
+    private final Founding founding;
+    private final Catalog catalog;
+    private final Admission admission;
+    private final SharedHost host;
+    private final GroupStorage storage;
+    private final GroupTransport transport;
+    private final ReplicaSessions sessions;
+    private final SwitchableEngine engine;
+    private final Consumer<HostedGroup> onClosed;
+    private final AtomicBoolean isClosed = new AtomicBoolean();
+
+    /** Created for the first listener that may block. Guarded by this. */
+    private @Nullable Lanes deliveries;
+
+    /** Creates the parts without starting them. */
+    HostedGroup(
+            StoredReplica stored,
+            StateMachine state,
+            GroupSettings settings,
+            NodeParts node,
+            Consumer<HostedGroup> onClosed) {
+        this.number = stored.group();
+        this.founding = stored.founding();
+        this.catalog = node.catalog();
+        this.onClosed = onClosed;
+        this.admission = new Admission(stored, catalog, node.peers());
+        this.host = new SharedHost(number, node, admission);
+        this.storage = new GroupStorage(number, node.storage(), catalog);
+        this.transport =
+                new GroupTransport(
+                        number, node.transport(), node.peers(), admission, new TransportOwner());
+        EngineContext context =
+                new EngineContext(
+                        node.plan().cluster(),
+                        number,
+                        0,
+                        node.self(),
+                        Membership.initial(founding.members()),
+                        transport,
+                        storage,
+                        state,
+                        node.plan().engineLimits(),
+                        settings.of(founding),
+                        node.environment().random().getAsLong(),
+                        Optional.of(host));
+        this.sessions =
+                new ReplicaSessions(
+                        context,
+                        node.plan().submitLimits(),
+                        host.lanes(),
+                        node.environment().wallMillis());
+        this.engine =
+                SwitchableEngine.create(
+                        context.withStateMachine(sessions.stateMachine()),
+                        founding.engine(),
+                        settings.engines());
+    }
+
+    /** Recovers the replica. If that fails, the group is closed. */
+    void start() {
+        try {
+            engine.start();
+            sessions.start(engine);
+        } catch (RuntimeException e) {
+            close();
+            throw e;
+        }
+    }
+
+    int number() {
+        return number;
+    }
+
+    Founding founding() {
+        return founding;
+    }
+
+    Admission admission() {
+        return admission;
+    }
+
+    SharedHost host() {
+        return host;
+    }
+
+    /** The space that its records take in the log. */
+    long logBytes() {
+        return storage.bytes();
+    }
+
+    @Override
+    public SwitchableEngine engine() {
+        return engine;
+    }
+
+    @Override
+    public ReplicaSessions sessions() {
+        return sessions;
+    }
+
+    @Override
+    public GroupTransport transport() {
+        return transport;
+    }
+
+    @Override
+    public boolean isAsleep() {
+        return host.asleep().isPresent();
+    }
+
+    @Override
+    public boolean isJoining() {
+        if (isClosed() || admission.isJoining(() -> engine.status().applied())) {
+            return !isClosed();
+        }
+        // The caller may now make this replica a voter.
+        catalog.awaitDurable();
+        return false;
+    }
+
+    boolean isClosed() {
+        return isClosed.get();
+    }
+
+    /** Stops the replica, because its node has failed. */
+    void fail(ConsensusError why) {
+        sessions.fail(why);
+        close();
+    }
+
+    @Override
+    public void close() {
+        if (isClosed.getAndSet(true)) {
+            return;
+        }
+        try {
+            engine.close();
+            sessions.close();
+            synchronized (this) {
+                if (deliveries != null) {
+                    deliveries.close();
+                }
+            }
+        } finally {
+            transport.close();
+            storage.close();
+            onClosed.accept(this);
+        }
+    }
+
+    private final class TransportOwner implements GroupTransport.Owner {
+        @Override
+        public EngineStatus status() {
+            return engine.status();
+        }
+
+        @Override
+        public void onEngineMessage() {
+            host.onAwake();
+        }
+
+        /** The leader may be gone, which a sleeping replica would not notice in time. */
+        @Override
+        public void onSubmit() {
+            if (isAsleep()) {
+                host.replica().ifPresent(HostedReplica::wake);
+            }
+        }
+
+        @Override
+        public void runBlocking(Runnable delivery) {
+            synchronized (HostedGroup.this) {
+                if (deliveries == null) {
+                    deliveries = host.blockingLanes();
+                }
+                deliveries.loop(delivery);
+            }
+        }
+    }
+}

@@ -1,0 +1,159 @@
+package io.quorate.runtime.node;
+
+import io.quorate.api.EngineStatus;
+import io.quorate.api.Member;
+import io.quorate.api.NodeId;
+import io.quorate.runtime.host.HostedReplica;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+/**
+ * Transfers leaderships to peers that lead fewer groups. In each round a node gives such a peer a
+ * part of the difference, so that several nodes together do not give it too many. Used on the
+ * node's loop lane.
+ */
+final class LeaderBalancer {
+    private static final int TRANSFERS_MAX = 64;
+
+    /** The groups are counted once in so many ticks. */
+    private static final int COUNT_TICKS = 3;
+
+    /** A group whose transfer has failed keeps its leader for this many silence timeouts. */
+    private static final int RETRY_TIMEOUTS = 30;
+
+    /** A voter that lacks more positions than this would keep the clients waiting. */
+    private static final int LAG_MAX = 1_024;
+
+    private record Transfer(HostedGroup group, NodeId target) {}
+
+    private final NodeParts node;
+    private final BooleanSupplier isOn;
+    private final ArrayDeque<Transfer> planned = new ArrayDeque<>();
+    private final Map<HostedGroup, Long> failedNanos = new IdentityHashMap<>();
+    private int inFlight;
+    private int leading;
+    private long ticks;
+
+    /** When the last round ended. The next one waits until all nodes have counted again. */
+    private long roundNanos;
+
+    LeaderBalancer(NodeParts node, BooleanSupplier isOn) {
+        this.node = node;
+        this.isOn = isOn;
+        this.roundNanos = node.control().nanoTime();
+    }
+
+    /** See {@link NodeMessage.Heartbeat#leading}. */
+    int leading() {
+        return isOn.getAsBoolean() ? leading : -1;
+    }
+
+    /**
+     * @param isElecting whether this node has elections to run, which change the counts
+     */
+    void onTick(Collection<HostedGroup> groups, boolean isElecting, long nowNanos) {
+        if (!isOn.getAsBoolean()) {
+            return;
+        }
+        if (isElecting || inFlight > 0 || !planned.isEmpty()) {
+            roundNanos = nowNanos;
+        }
+        if (ticks++ % COUNT_TICKS == 0) {
+            List<HostedGroup> led =
+                    groups.stream().filter(group -> group.engine().status().leading()).toList();
+            leading = led.size();
+            if (nowNanos - roundNanos >= node.timeoutNanos()) {
+                roundNanos = nowNanos;
+                plan(led, nowNanos);
+            }
+        }
+        startTransfers();
+    }
+
+    private void plan(List<HostedGroup> led, long nowNanos) {
+        failedNanos.values().removeIf(at -> nowNanos - at > RETRY_TIMEOUTS * node.timeoutNanos());
+        List<PeerNode> peers =
+                node.peers().all().stream()
+                        .filter(
+                                peer ->
+                                        peer.isAlive()
+                                                && peer.leading() >= 0
+                                                && nowNanos - peer.changedNanos()
+                                                        > 2 * node.timeoutNanos())
+                        .sorted(Comparator.comparingInt(PeerNode::leading))
+                        .toList();
+        Set<HostedGroup> taken = Collections.newSetFromMap(new IdentityHashMap<>());
+        for (PeerNode peer : peers) {
+            if (leading - taken.size() - peer.leading() < 2) {
+                break;
+            }
+            int share = Math.max(1, (leading - peer.leading()) / (peers.size() + 1));
+            // A transfer pauses the writes of a group, so those that sleep go first.
+            Stream.concat(led.stream().filter(HostedGroup::isAsleep), led.stream())
+                    .filter(
+                            group ->
+                                    !failedNanos.containsKey(group)
+                                            && canTakeOver(peer, group)
+                                            && taken.add(group))
+                    .limit(share)
+                    .forEach(group -> planned.add(new Transfer(group, peer.id())));
+        }
+    }
+
+    /** Whether a peer is a voter whose replica is known to be open and up to date. */
+    private boolean canTakeOver(PeerNode peer, HostedGroup group) {
+        EngineStatus status = group.engine().status();
+        if (!status.leading()
+                || !status.membership().member(peer.id()).map(Member::isVoter).orElse(false)) {
+            return false;
+        }
+        Optional<HostedReplica.Asleep> asleep = group.host().asleep();
+        if (asleep.isPresent()) {
+            return asleep.get().sinceNanos() - peer.changedNanos() > 0
+                    && !asleep.get().unconfirmed().contains(peer.id());
+        }
+        long timeoutMillis = TimeUnit.NANOSECONDS.toMillis(node.timeoutNanos());
+        return status.peers().stream()
+                .anyMatch(
+                        each ->
+                                each.id().equals(peer.id())
+                                        && each.sinceContactMillis() >= 0
+                                        && each.sinceContactMillis() < timeoutMillis / 2
+                                        && each.matched() >= status.decided() - LAG_MAX);
+    }
+
+    private void startTransfers() {
+        while (inFlight < TRANSFERS_MAX && !planned.isEmpty()) {
+            Transfer next = planned.remove();
+            PeerNode peer = node.peers().get(next.target);
+            if (peer != null && peer.isAlive() && canTakeOver(peer, next.group)) {
+                inFlight++;
+                next.group
+                        .engine()
+                        .transferLeadership(next.target)
+                        .whenComplete(
+                                (done, failure) ->
+                                        node.control()
+                                                .loop(() -> onEnded(next.group, failure == null)));
+            }
+        }
+    }
+
+    /** The next transfers wait for a tick, so that few groups are awake at a time. */
+    private void onEnded(HostedGroup group, boolean hasSucceeded) {
+        inFlight--;
+        if (!hasSucceeded) {
+            failedNanos.put(group, node.control().nanoTime());
+        }
+    }
+}

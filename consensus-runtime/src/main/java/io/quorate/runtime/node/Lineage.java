@@ -1,0 +1,48 @@
+package io.quorate.runtime.node;
+
+import io.quorate.api.Member;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/**
+ * Tells a group from the others that have had its number. Replicas exchange messages only within
+ * one lineage, so a group that is added again never hears from the one that was removed.
+ *
+ * @param founders a hash of the members and the engine that the group began with
+ * @param life counts the groups with this number and these founders, from 1
+ */
+record Lineage(long founders, int life) {
+
+    /**
+     * The hash of a group's first members and engine. Addresses are left out, since they may
+     * change.
+     */
+    static long hashOf(List<Member> members, String engine) {
+        String text =
+                engine
+                        + members.stream()
+                                .map(member -> " " + member.id() + ":" + member.role())
+                                .collect(Collectors.joining());
+        UUID hash = UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8));
+        return hash.getMostSignificantBits() ^ hash.getLeastSignificantBits();
+    }
+
+    /** Both numbers in 31 bits. */
+    int tag() {
+        return (Long.hashCode(founders) + life) & Integer.MAX_VALUE;
+    }
+
+    void writeTo(DataOutputStream out) throws IOException {
+        out.writeLong(founders);
+        out.writeInt(life);
+    }
+
+    static Lineage readFrom(DataInputStream in) throws IOException {
+        return new Lineage(in.readLong(), in.readInt());
+    }
+}

@@ -1,0 +1,197 @@
+package io.quorate.runtime.node;
+
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
+import io.quorate.api.Member;
+import io.quorate.api.Membership;
+import io.quorate.api.MembershipChange;
+import io.quorate.api.NodeId;
+import io.quorate.api.ProposalResult;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The leader's side of {@link MemberRequests}. It takes one step for each copy of a request: first
+ * it changes the members, and then it grants the request with a position that was decided after
+ * that. Used on the node's loop lane.
+ */
+final class MemberChanges {
+    private final NodeParts node;
+    private final IntFunction<@Nullable HostedGroup> groups;
+    private final BiConsumer<NodeId, NodeMessage> respond;
+
+    /** The groups that are taking a step. They ignore requests meanwhile. */
+    private final Set<Integer> busy = new TreeSet<>();
+
+    /**
+     * @param respond may be called on any thread
+     */
+    MemberChanges(
+            NodeParts node,
+            IntFunction<@Nullable HostedGroup> groups,
+            BiConsumer<NodeId, NodeMessage> respond) {
+        this.node = node;
+        this.groups = groups;
+        this.respond = respond;
+    }
+
+    void onJoin(NodeMessage.Join join) {
+        ifLeading(
+                join.group(),
+                group -> {
+                    Membership now = group.engine().status().membership();
+                    NodeId learner = join.learner().id();
+                    if (now.voters().contains(learner)) {
+                        return refuse(
+                                learner,
+                                new NodeMessage.Refused(
+                                        join.id(),
+                                        "node "
+                                                + learner
+                                                + " is a voter of group "
+                                                + join.group()
+                                                + ", and may have promised what it no longer stores; remove it from the members first"));
+                    }
+                    if (now.contains(learner)) {
+                        return grant(learner, join.id(), group, now);
+                    }
+                    if (now.members().stream()
+                            .anyMatch(
+                                    member -> member.address().equals(join.learner().address()))) {
+                        return refuse(
+                                learner,
+                                new NodeMessage.Refused(
+                                        join.id(),
+                                        "another member of group "
+                                                + join.group()
+                                                + " has the address "
+                                                + join.learner().address()
+                                                + "; remove it first"));
+                    }
+                    List<Member> members = new ArrayList<>(now.members());
+                    members.add(join.learner());
+                    return change(
+                            learner,
+                            join.id(),
+                            group,
+                            new MembershipChange(now.version(), members));
+                });
+    }
+
+    void onChange(NodeId from, NodeMessage.Change request) {
+        ifLeading(
+                request.group(),
+                group -> {
+                    Membership now = group.engine().status().membership();
+                    MembershipChange change = request.change();
+                    if (!request.lineage().equals(group.admission().lineage())) {
+                        return CompletableFuture.allOf();
+                    }
+                    if (now.members().equals(change.members())) {
+                        return grant(from, request.id(), group, now);
+                    }
+                    if (now.version() > change.expectedVersion()) {
+                        return confirm(
+                                group,
+                                now,
+                                position ->
+                                        respond.accept(
+                                                from,
+                                                new NodeMessage.Stale(
+                                                        request.id(),
+                                                        change.expectedVersion(),
+                                                        now.version())));
+                    }
+                    for (Member member : change.members()) {
+                        if (now.version() == change.expectedVersion()
+                                && !now.contains(member.id())) {
+                            return refuse(
+                                    from,
+                                    new NodeMessage.Refused(
+                                            request.id(),
+                                            "node "
+                                                    + member.id()
+                                                    + " is not a member of group "
+                                                    + request.group()
+                                                    + "; let it join first"));
+                        }
+                    }
+                    return change(from, request.id(), group, change);
+                });
+    }
+
+    private void ifLeading(int number, Function<HostedGroup, CompletionStage<?>> step) {
+        HostedGroup group = groups.apply(number);
+        if (group != null && group.engine().status().leading() && busy.add(number)) {
+            step.apply(group)
+                    .whenComplete(
+                            (done, failure) -> node.control().loop(() -> busy.remove(number)));
+        }
+    }
+
+    private CompletionStage<?> refuse(NodeId from, NodeMessage refusal) {
+        respond.accept(from, refusal);
+        return CompletableFuture.allOf();
+    }
+
+    /** Any other failure is temporary, and the next copy of the request tries again. */
+    private CompletionStage<?> change(
+            NodeId from, long id, HostedGroup group, MembershipChange change) {
+        return group.engine()
+                .changeMembership(change)
+                .whenComplete(
+                        (changed, failure) -> {
+                            Throwable cause =
+                                    failure instanceof CompletionException
+                                            ? failure.getCause()
+                                            : failure;
+                            if (cause instanceof ConsensusException known
+                                    && (known.error() instanceof ConsensusError.Invalid
+                                            || known.error()
+                                                    instanceof ConsensusError.Unsupported)) {
+                                respond.accept(
+                                        from, new NodeMessage.Refused(id, known.error().message()));
+                            }
+                        });
+    }
+
+    private CompletionStage<?> grant(NodeId from, long id, HostedGroup group, Membership members) {
+        Founding founding =
+                new Founding(
+                        group.founding().engine(),
+                        GroupSettings.forPeer(group.founding().settings()),
+                        members.members());
+        return confirm(
+                group,
+                members,
+                position ->
+                        respond.accept(
+                                from,
+                                new NodeMessage.Granted(
+                                        id, group.admission().lineage(), founding, position)));
+    }
+
+    /** Passes on a position that is decided while these members are in effect, if there is one. */
+    private static CompletionStage<?> confirm(
+            HostedGroup group, Membership members, LongConsumer position) {
+        return group.sessions()
+                .proposeBlank()
+                .thenAccept(
+                        result -> {
+                            if (result instanceof ProposalResult.Decided decided
+                                    && group.engine().status().membership().equals(members)) {
+                                position.accept(decided.position());
+                            }
+                        });
+    }
+}

@@ -1,0 +1,107 @@
+package io.quorate.runtime.node;
+
+import io.quorate.api.ConsensusError;
+import io.quorate.api.Member;
+import io.quorate.api.NodeId;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The requests of this node to join a group or to change its members. Each is repeated to all
+ * members until the leader answers. Used on the node's loop lane.
+ */
+final class MemberRequests {
+    private record Request(
+            List<Member> members,
+            NodeMessage message,
+            CompletableFuture<NodeMessage.Granted> outcome) {}
+
+    private final NodeParts node;
+    private final MemberChanges changes;
+    private final Map<Long, Request> requests = new TreeMap<>();
+
+    MemberRequests(NodeParts node, IntFunction<@Nullable HostedGroup> groups) {
+        this.node = node;
+        this.changes = new MemberChanges(node, groups, this::deliver);
+    }
+
+    /**
+     * Asks the members until {@code outcome} is done, or cancelled.
+     *
+     * @param request creates the message from its ID
+     */
+    void send(
+            List<Member> members,
+            LongFunction<NodeMessage> request,
+            CompletableFuture<NodeMessage.Granted> outcome) {
+        long id = node.environment().random().getAsLong();
+        node.peers().replaceMembers(List.of(), members);
+        requests.put(id, new Request(members, request.apply(id), outcome));
+    }
+
+    void onTick() {
+        for (Map.Entry<Long, Request> entry : new TreeMap<>(requests).entrySet()) {
+            Request request = entry.getValue();
+            if (request.outcome.isDone()) {
+                requests.remove(entry.getKey());
+                // Later, so that the connections stay until a group that was joined is open.
+                node.control()
+                        .loopAfter(
+                                node.timeoutNanos(),
+                                () -> node.peers().replaceMembers(request.members, List.of()));
+            } else {
+                request.members.stream()
+                        .map(Member::id)
+                        .distinct()
+                        .forEach(id -> deliver(id, request.message));
+            }
+        }
+    }
+
+    /** May be called on any thread. */
+    private void deliver(NodeId to, NodeMessage message) {
+        if (to.equals(node.self())) {
+            node.control().loop(() -> receive(to, message));
+        } else {
+            node.send(to, message);
+        }
+    }
+
+    /** Handles a request or a response about members, and ignores all other messages. */
+    void receive(NodeId from, NodeMessage message) {
+        if (message instanceof NodeMessage.Join join
+                && join.learner().id().equals(from)
+                && !join.learner().isVoter()) {
+            changes.onJoin(join);
+        } else if (message instanceof NodeMessage.Change change) {
+            changes.onChange(from, change);
+        } else if (message instanceof NodeMessage.Granted granted) {
+            outcomeOf(granted.id()).ifPresent(outcome -> outcome.complete(granted));
+        } else if (message instanceof NodeMessage.Refused refused) {
+            fail(refused.id(), new ConsensusError.Invalid(refused.reason()));
+        } else if (message instanceof NodeMessage.Stale stale) {
+            fail(
+                    stale.id(),
+                    new ConsensusError.StaleMembership(stale.expectedVersion(), stale.version()));
+        }
+    }
+
+    private void fail(long id, ConsensusError why) {
+        outcomeOf(id).ifPresent(outcome -> outcome.completeExceptionally(why.asException()));
+    }
+
+    private Optional<CompletableFuture<NodeMessage.Granted>> outcomeOf(long id) {
+        return Optional.ofNullable(requests.get(id)).map(Request::outcome);
+    }
+
+    /** Fails all requests. */
+    void close(ConsensusError why) {
+        requests.keySet().forEach(id -> fail(id, why));
+    }
+}

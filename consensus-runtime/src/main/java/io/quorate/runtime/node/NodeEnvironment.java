@@ -1,0 +1,31 @@
+package io.quorate.runtime.node;
+
+import io.quorate.api.EngineProvider;
+import io.quorate.api.LogFormat;
+import io.quorate.runtime.host.LaneSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+
+/**
+ * What a node takes from the world around it; the simulator brings its own.
+ *
+ * @param lanes closed with the node
+ * @param engines all available engines
+ * @param wallMillis the node's clock, in milliseconds since 1970
+ * @param random returns a new random number with each call, on any thread
+ */
+public record NodeEnvironment(
+        LaneSource lanes,
+        List<EngineProvider> engines,
+        LongSupplier wallMillis,
+        LongSupplier random) {
+
+    /** The format of an engine's records; empty if it has none, or is not available. */
+    public Optional<LogFormat> formatOf(String engine) {
+        return engines.stream()
+                .filter(provider -> provider.name().equals(engine))
+                .findFirst()
+                .flatMap(EngineProvider::logFormat);
+    }
+}

@@ -1,0 +1,214 @@
+package io.quorate.runtime.node;
+
+import io.quorate.api.Channel;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.Election;
+import io.quorate.api.EngineContext;
+import io.quorate.api.Envelope;
+import io.quorate.api.EnvelopeListener;
+import io.quorate.api.Member;
+import io.quorate.api.Membership;
+import io.quorate.api.ReservedGroups;
+import io.quorate.runtime.host.NodeHandshake;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The work that a node does once for all its groups: the boot handshake, heartbeats, wake-ups,
+ * balancing, the log's budget and changes of members. It runs on the node's own loop lane.
+ */
+final class NodeLoop {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeLoop.class);
+
+    private static final int BUDGET_TICKS = 5;
+
+    private final NodeParts node;
+    private final Map<Integer, HostedGroup> groups;
+    private final NodeHandshake handshake;
+    private final WakeScheduler wakes;
+    private final LeaderBalancer balancer;
+    private final LogBudget logBudget;
+    private final MemberRequests memberRequests;
+    private final long boot;
+    private volatile boolean hasNewGroups;
+    private volatile boolean isStopped;
+    private long ticks;
+
+    /**
+     * @param groups the open groups, which other threads change
+     */
+    NodeLoop(
+            NodeParts node,
+            Map<Integer, HostedGroup> groups,
+            BooleanSupplier balances,
+            Consumer<ConsensusError> onFailure) {
+        this.node = node;
+        this.groups = groups;
+        this.boot = node.storage().storage().opening().getLeastSignificantBits();
+        this.handshake =
+                new NodeHandshake(
+                        new EngineContext(
+                                node.plan().cluster(),
+                                ReservedGroups.HOSTED_BOOTS,
+                                0,
+                                node.self(),
+                                Membership.initial(
+                                        List.of(
+                                                Member.voter(
+                                                        node.self(),
+                                                        node.plan().self().address()))),
+                                node.transport(),
+                                node.storage().storage(),
+                                Election.emptyStateMachine(),
+                                node.plan().engineLimits(),
+                                node.plan().storageSettings(),
+                                0),
+                        node.control(),
+                        onFailure);
+        this.wakes = new WakeScheduler(node);
+        this.balancer = new LeaderBalancer(node, balances);
+        this.logBudget = new LogBudget(node);
+        this.memberRequests = new MemberRequests(node, groups::get);
+    }
+
+    /**
+     * Records this boot, and starts to listen and to tick. Call it before the transport is started.
+     */
+    void start() {
+        handshake.begin(node.storage().batches());
+        listen(
+                ReservedGroups.HOSTED_BOOTS,
+                (channel, envelope) -> onLoop(() -> handshake.receive(envelope)));
+        listen(ReservedGroups.HOSTED_NODES, (channel, envelope) -> onLoop(() -> receive(envelope)));
+        listen(ReservedGroups.HOSTED_ENGINES, this::route);
+        listen(ReservedGroups.HOSTED_SUBMIT, this::route);
+        onLoop(this::tick);
+    }
+
+    private void listen(int reserved, EnvelopeListener listener) {
+        node.transport()
+                .listen(
+                        reserved,
+                        EnvelopeListener.prompt(
+                                (channel, envelope) -> {
+                                    if (envelope.cluster().equals(node.plan().cluster())
+                                            && envelope.to().equals(node.self())
+                                            && !envelope.from().equals(node.self())) {
+                                        PeerNode peer = node.peers().get(envelope.from());
+                                        if (peer != null) {
+                                            peer.onContact();
+                                        }
+                                        listener.onEnvelope(channel, envelope);
+                                    }
+                                }));
+    }
+
+    private void onLoop(Runnable task) {
+        node.control()
+                .loop(
+                        () -> {
+                            if (!isStopped) {
+                                task.run();
+                            }
+                        });
+    }
+
+    /** Passes a frame to its group, on a thread of the transport. */
+    private void route(Channel channel, Envelope envelope) {
+        Frame frame = Frame.decode(envelope.payload());
+        HostedGroup group = frame == null ? null : groups.get(frame.group());
+        if (frame != null && group != null) {
+            group.transport().deliver(channel, envelope, frame);
+        }
+    }
+
+    /** Called on any thread when a group has been opened. */
+    void onGroupOpened() {
+        hasNewGroups = true;
+    }
+
+    /** See {@link MemberRequests#send}. May be called on any thread. */
+    CompletableFuture<NodeMessage.Granted> askLeader(
+            List<Member> members, LongFunction<NodeMessage> request) {
+        CompletableFuture<NodeMessage.Granted> outcome = new CompletableFuture<>();
+        onLoop(() -> memberRequests.send(members, request, outcome));
+        return outcome;
+    }
+
+    private void receive(Envelope envelope) {
+        NodeMessage message;
+        try {
+            message = NodeMessage.decode(envelope.kind(), envelope.payload());
+        } catch (IllegalArgumentException e) {
+            LOG.warn("node {} sent an invalid message: {}", envelope.from(), e.getMessage());
+            return;
+        }
+        PeerNode peer = node.peers().get(envelope.from());
+        if (message instanceof NodeMessage.Heartbeat heartbeat && peer != null) {
+            onHeartbeat(peer, heartbeat);
+        }
+        memberRequests.receive(envelope.from(), message);
+    }
+
+    private void onHeartbeat(PeerNode peer, NodeMessage.Heartbeat heartbeat) {
+        long now = node.control().nanoTime();
+        if (peer.onHeartbeat(heartbeat, now)) {
+            wakes.onPeersChanged(now);
+        }
+        for (int number : heartbeat.released()) {
+            HostedGroup group = groups.get(number);
+            if (group != null) {
+                group.host().onReleased(peer.id(), now);
+                wakes.onGroupChanged();
+            }
+        }
+    }
+
+    private void tick() {
+        if (isStopped) {
+            return;
+        }
+        node.control().loopAfter(node.tickNanos(), this::tick);
+        long now = node.control().nanoTime();
+        greetPeers(now);
+        memberRequests.onTick();
+        if (hasNewGroups) {
+            hasNewGroups = false;
+            wakes.onGroupChanged();
+        }
+        wakes.onTick(groups.values(), now);
+        balancer.onTick(groups.values(), wakes.isBusy(), now);
+        if (ticks++ % BUDGET_TICKS == 0) {
+            logBudget.check(groups.values());
+        }
+    }
+
+    private void greetPeers(long now) {
+        List<PeerNode> peers = node.peers().all();
+        handshake.onTick(peers.stream().map(PeerNode::id).toList(), node.storage().batches());
+        for (PeerNode peer : peers) {
+            if (peer.onTick(handshake.isKnownTo(peer.id()), now)) {
+                wakes.onPeersChanged(now);
+            }
+            node.send(
+                    peer.id(),
+                    new NodeMessage.Heartbeat(boot, balancer.leading(), peer.takeReleased()));
+        }
+    }
+
+    /** Ends the heartbeats, so that the peers take over. May be called on any thread. */
+    void stop() {
+        isStopped = true;
+    }
+
+    /** Call it after the lanes are closed. */
+    void close() {
+        memberRequests.close(new ConsensusError.Closed());
+    }
+}

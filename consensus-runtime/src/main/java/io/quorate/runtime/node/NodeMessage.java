@@ -1,0 +1,182 @@
+package io.quorate.runtime.node;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Member;
+import io.quorate.api.MembershipChange;
+import io.quorate.runtime.support.Fields;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A message between nodes that belongs to no group's engine. Its type travels as the {@link #kind}
+ * of the envelope.
+ */
+sealed interface NodeMessage {
+
+    int kind();
+
+    void writeTo(DataOutputStream out) throws IOException;
+
+    /**
+     * Shows that the sender is up.
+     *
+     * @param boot the ID of the sender's boot
+     * @param leading how many groups it leads; -1 if it takes no part in balancing
+     * @param released groups whose replicas at the receiver must no longer sleep as the sender's
+     *     followers
+     */
+    record Heartbeat(long boot, int leading, List<Integer> released) implements NodeMessage {
+        @Override
+        public int kind() {
+            return 0;
+        }
+
+        @Override
+        public void writeTo(DataOutputStream out) throws IOException {
+            out.writeLong(boot);
+            out.writeInt(leading);
+            for (int group : released) {
+                out.writeShort(group);
+            }
+        }
+
+        static Heartbeat readFrom(DataInputStream in) throws IOException {
+            long boot = in.readLong();
+            int leading = in.readInt();
+            List<Integer> released = new ArrayList<>();
+            while (in.available() > 0) {
+                released.add(in.readUnsignedShort());
+            }
+            return new Heartbeat(boot, leading, released);
+        }
+    }
+
+    /**
+     * Asks a group's leader to make the sender a learner. The ID pairs the response with this
+     * request.
+     */
+    record Join(int group, long id, Member learner) implements NodeMessage {
+        @Override
+        public int kind() {
+            return 1;
+        }
+
+        @Override
+        public void writeTo(DataOutputStream out) throws IOException {
+            out.writeInt(group);
+            out.writeLong(id);
+            Fields.members(out, List.of(learner));
+        }
+    }
+
+    /**
+     * Grants a {@link Join} or a {@link Change}, with a position that was decided after it had
+     * taken effect.
+     */
+    record Granted(long id, Lineage lineage, Founding founding, long position)
+            implements NodeMessage {
+        @Override
+        public int kind() {
+            return 2;
+        }
+
+        @Override
+        public void writeTo(DataOutputStream out) throws IOException {
+            out.writeLong(id);
+            lineage.writeTo(out);
+            founding.writeTo(out);
+            out.writeLong(position);
+        }
+    }
+
+    /** Refuses a {@link Join} or a {@link Change}. */
+    record Refused(long id, String reason) implements NodeMessage {
+        @Override
+        public int kind() {
+            return 3;
+        }
+
+        @Override
+        public void writeTo(DataOutputStream out) throws IOException {
+            out.writeLong(id);
+            out.writeUTF(reason);
+        }
+    }
+
+    /** Asks a group's leader to change the members. */
+    record Change(int group, long id, Lineage lineage, MembershipChange change)
+            implements NodeMessage {
+        @Override
+        public int kind() {
+            return 4;
+        }
+
+        @Override
+        public void writeTo(DataOutputStream out) throws IOException {
+            out.writeInt(group);
+            out.writeLong(id);
+            lineage.writeTo(out);
+            out.writeLong(change.expectedVersion());
+            Fields.members(out, change.members());
+            out.writeBoolean(change.forced());
+        }
+    }
+
+    /** Refuses a {@link Change} that expects an older version of the members. */
+    record Stale(long id, long expectedVersion, long version) implements NodeMessage {
+        @Override
+        public int kind() {
+            return 5;
+        }
+
+        @Override
+        public void writeTo(DataOutputStream out) throws IOException {
+            out.writeLong(id);
+            out.writeLong(expectedVersion);
+            out.writeLong(version);
+        }
+    }
+
+    /**
+     * @throws IllegalArgumentException if the kind is unknown or the payload is malformed
+     */
+    static NodeMessage decode(int kind, Bytes payload) {
+        return Fields.read(
+                payload,
+                in ->
+                        switch (kind) {
+                            case 0 -> Heartbeat.readFrom(in);
+                            case 1 ->
+                                    new Join(
+                                            in.readInt(),
+                                            in.readLong(),
+                                            Fields.members(in).stream()
+                                                    .findFirst()
+                                                    .orElseThrow(
+                                                            () ->
+                                                                    new IllegalArgumentException(
+                                                                            "no learner")));
+                            case 2 ->
+                                    new Granted(
+                                            in.readLong(),
+                                            Lineage.readFrom(in),
+                                            Founding.readFrom(in),
+                                            in.readLong());
+                            case 3 -> new Refused(in.readLong(), in.readUTF());
+                            case 4 ->
+                                    new Change(
+                                            in.readInt(),
+                                            in.readLong(),
+                                            Lineage.readFrom(in),
+                                            new MembershipChange(
+                                                    in.readLong(),
+                                                    Fields.members(in),
+                                                    in.readBoolean()));
+                            case 5 -> new Stale(in.readLong(), in.readLong(), in.readLong());
+                            default -> throw new IllegalArgumentException("kind " + kind);
+                        });
+    }
+}

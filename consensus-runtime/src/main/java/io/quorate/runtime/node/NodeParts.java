@@ -1,0 +1,54 @@
+package io.quorate.runtime.node;
+
+import io.quorate.api.Channel;
+import io.quorate.api.Envelope;
+import io.quorate.api.NodeId;
+import io.quorate.api.ReplicaRuntime;
+import io.quorate.api.ReservedGroups;
+import io.quorate.api.Transport;
+import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.host.NodeBudget;
+import io.quorate.runtime.storage.SharedStorage;
+import io.quorate.runtime.support.Fields;
+
+/**
+ * What all groups of a node share.
+ *
+ * @param control the lanes of the node's own work
+ */
+record NodeParts(
+        ReplicaRuntime.NodePlan plan,
+        NodeEnvironment environment,
+        SharedStorage storage,
+        Catalog catalog,
+        Transport transport,
+        PeerNodes peers,
+        NodeBudget budget,
+        Lanes control) {
+
+    NodeId self() {
+        return plan.self().id();
+    }
+
+    /** The silence timeout, which is the unit of the node's other delays. */
+    long timeoutNanos() {
+        return plan.nodeLimits().silenceTimeout().toNanos();
+    }
+
+    long tickNanos() {
+        return timeoutNanos() / PeerNode.SILENT_TICKS;
+    }
+
+    void send(NodeId to, NodeMessage message) {
+        transport.send(
+                Channel.MESSAGES,
+                new Envelope(
+                        plan.cluster(),
+                        ReservedGroups.HOSTED_NODES,
+                        0,
+                        self(),
+                        to,
+                        message.kind(),
+                        Fields.write(message::writeTo)));
+    }
+}

@@ -1,0 +1,116 @@
+package io.quorate.runtime.node;
+
+import io.quorate.api.NodeId;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * What this node knows about another. Any thread may read it and report contact; the node's loop
+ * lane changes the rest.
+ */
+final class PeerNode {
+
+    /**
+     * The silence timeout, in ticks of the node. Counting ticks keeps a pause of this node from
+     * passing for the peer's silence.
+     */
+    static final int SILENT_TICKS = 10;
+
+    private final NodeId id;
+    private final AtomicInteger silentTicks = new AtomicInteger(SILENT_TICKS);
+    private volatile boolean knowsThisBoot;
+    private volatile boolean isAlive;
+    private volatile long restartedNanos;
+    private long changedNanos;
+    private long boot;
+    private int leading = -1;
+
+    /** The groups that heartbeats name as released, each for so many more ticks. */
+    private final Map<Integer, Integer> released = new TreeMap<>();
+
+    PeerNode(NodeId id, long nowNanos) {
+        this.id = id;
+        this.restartedNanos = nowNanos;
+        this.changedNanos = nowNanos;
+    }
+
+    NodeId id() {
+        return id;
+    }
+
+    void onContact() {
+        if (silentTicks.get() != 0) {
+            silentTicks.set(0);
+        }
+    }
+
+    /** Returns whether the peer has restarted. */
+    boolean onHeartbeat(NodeMessage.Heartbeat heartbeat, long nowNanos) {
+        leading = heartbeat.leading();
+        if (heartbeat.boot() == boot) {
+            return false;
+        }
+        boot = heartbeat.boot();
+        restartedNanos = nowNanos;
+        changedNanos = nowNanos;
+        return true;
+    }
+
+    /** Returns whether the peer has come or gone. */
+    boolean onTick(boolean hasAcknowledged, long nowNanos) {
+        knowsThisBoot = hasAcknowledged;
+        boolean wasAlive = isAlive;
+        isAlive =
+                silentTicks.updateAndGet(ticks -> Math.min(SILENT_TICKS + 1, ticks + 1))
+                                <= SILENT_TICKS
+                        && hasAcknowledged;
+        changedNanos = isAlive == wasAlive ? changedNanos : nowNanos;
+        return isAlive != wasAlive;
+    }
+
+    boolean isAlive() {
+        return isAlive;
+    }
+
+    boolean knowsThisBoot() {
+        return knowsThisBoot;
+    }
+
+    /**
+     * The whole ticks since its last message; {@link Integer#MAX_VALUE} if it counts as down, or
+     * has restarted after {@code sinceNanos}.
+     */
+    int silentTicks(long sinceNanos) {
+        return !isAlive || restartedNanos - sinceNanos > 0
+                ? Integer.MAX_VALUE
+                : Math.max(0, silentTicks.get() - 1);
+    }
+
+    /** When it last came, went or restarted. */
+    long changedNanos() {
+        return changedNanos;
+    }
+
+    /** See {@link NodeMessage.Heartbeat#leading}. */
+    int leading() {
+        return leading;
+    }
+
+    /**
+     * Names a group in the heartbeats of two silence timeouts. If all of them are lost, the peer
+     * counts this node as down.
+     */
+    void release(int group) {
+        released.put(group, 2 * SILENT_TICKS);
+    }
+
+    /** The released groups for the next heartbeat. */
+    List<Integer> takeReleased() {
+        List<Integer> groups = List.copyOf(released.keySet());
+        released.replaceAll((group, ticks) -> ticks - 1);
+        released.values().removeIf(ticks -> ticks == 0);
+        return groups;
+    }
+}

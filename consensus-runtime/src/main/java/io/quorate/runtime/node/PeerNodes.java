@@ -1,0 +1,121 @@
+package io.quorate.runtime.node;
+
+import io.quorate.api.Member;
+import io.quorate.api.NodeId;
+import io.quorate.api.Transport;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The peers of a node: those of its configuration, and the members of all its open groups. The
+ * transport connects to exactly these. Thread-safe.
+ */
+final class PeerNodes {
+    private final NodeId self;
+    private final Transport transport;
+    private final LongSupplier nanoTime;
+    private final Map<NodeId, PeerNode> peers = new ConcurrentHashMap<>();
+
+    /**
+     * How many lists of members have each address of a node; the oldest address comes first.
+     * Guarded by this.
+     */
+    private final Map<NodeId, LinkedHashMap<String, Integer>> addresses = new TreeMap<>();
+
+    /** Guarded by this. */
+    private List<Member> connected = List.of();
+
+    PeerNodes(NodeId self, List<Member> configured, Transport transport, LongSupplier nanoTime) {
+        this.self = self;
+        this.transport = transport;
+        this.nanoTime = nanoTime;
+        replaceMembers(List.of(), configured);
+    }
+
+    NodeId self() {
+        return self;
+    }
+
+    /**
+     * Replaces one list of members. If lists disagree about a node's address, the oldest that is
+     * still in use counts.
+     */
+    synchronized void replaceMembers(List<Member> before, List<Member> after) {
+        after.forEach(member -> count(member, 1));
+        before.forEach(member -> count(member, -1));
+        List<Member> all = new ArrayList<>();
+        addresses.forEach(
+                (id, counts) -> all.add(Member.voter(id, counts.keySet().iterator().next())));
+        if (!all.equals(connected)) {
+            connected = all;
+            peers.keySet().retainAll(addresses.keySet());
+            all.stream()
+                    .map(Member::id)
+                    .filter(id -> !id.equals(self))
+                    .forEach(
+                            id ->
+                                    peers.computeIfAbsent(
+                                            id, absent -> new PeerNode(id, nanoTime.getAsLong())));
+            transport.updatePeers(all);
+        }
+    }
+
+    private void count(Member member, int change) {
+        Map<String, Integer> counts =
+                addresses.computeIfAbsent(member.id(), id -> new LinkedHashMap<>());
+        if (counts.merge(member.address(), change, Integer::sum) == 0) {
+            counts.remove(member.address());
+        }
+        if (counts.isEmpty()) {
+            addresses.remove(member.id());
+        }
+    }
+
+    /** The address at which the transport reaches a node, if any list has it. */
+    synchronized Optional<String> addressOf(NodeId node) {
+        return Optional.ofNullable(addresses.get(node))
+                .map(counts -> counts.keySet().iterator().next());
+    }
+
+    @Nullable PeerNode get(NodeId node) {
+        return peers.get(node);
+    }
+
+    /** In the order of their IDs. */
+    List<PeerNode> all() {
+        return peers.values().stream().sorted(Comparator.comparing(PeerNode::id)).toList();
+    }
+
+    /** Whether a node is this one, or is in contact with it. */
+    boolean isAlive(NodeId node) {
+        PeerNode peer = peers.get(node);
+        return peer == null ? node.equals(self) : peer.isAlive();
+    }
+
+    /** Whether a peer has acknowledged this node's boot. */
+    boolean knowsThisBoot(NodeId node) {
+        PeerNode peer = peers.get(node);
+        return peer != null && peer.knowsThisBoot();
+    }
+
+    /**
+     * The voter that starts a group's election: they take turns by the group's number, and those
+     * that are up share the turns of the others.
+     */
+    boolean isPreferred(int group, List<NodeId> voters) {
+        NodeId usual = voters.get(group % voters.size());
+        if (isAlive(usual)) {
+            return usual.equals(self);
+        }
+        List<NodeId> alive = voters.stream().filter(this::isAlive).toList();
+        return !alive.isEmpty() && alive.get(group / voters.size() % alive.size()).equals(self);
+    }
+}

@@ -1,0 +1,134 @@
+package io.quorate.runtime.node;
+
+import io.quorate.api.NodeId;
+import io.quorate.runtime.host.GroupHost;
+import io.quorate.runtime.host.HostedReplica;
+import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.host.NodeBudget;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The {@link GroupHost} of one group: it connects the sleep of the group's replicas to the node.
+ */
+final class SharedHost implements GroupHost {
+    private final int group;
+    private final NodeParts node;
+    private final Admission admission;
+    private final AtomicReference<@Nullable Runnable> parked = new AtomicReference<>();
+
+    /** The replica of the newest generation. */
+    private volatile @Nullable HostedReplica replica;
+
+    private int generation;
+
+    /** The last leader that has released this replica, and when. */
+    private record Release(NodeId leader, long atNanos) {}
+
+    private volatile @Nullable Release release;
+
+    SharedHost(int group, NodeParts node, Admission admission) {
+        this.group = group;
+        this.node = node;
+        this.admission = admission;
+    }
+
+    /** Empty for an engine that does not sleep. */
+    Optional<HostedReplica> replica() {
+        return Optional.ofNullable(replica);
+    }
+
+    /** How the group sleeps; empty while it is awake. */
+    Optional<HostedReplica.Asleep> asleep() {
+        HostedReplica newest = replica;
+        return newest == null ? Optional.empty() : newest.asleep();
+    }
+
+    /**
+     * Records that a node no longer leads the group, although this replica may sleep as its
+     * follower.
+     */
+    void onReleased(NodeId leader, long nowNanos) {
+        release = new Release(leader, nowNanos);
+    }
+
+    @Override
+    public Lanes lanes() {
+        return node.environment().lanes().lanes();
+    }
+
+    @Override
+    public Lanes blockingLanes() {
+        return node.environment().lanes().blockingLanes();
+    }
+
+    @Override
+    public NodeBudget budget() {
+        return node.budget();
+    }
+
+    @Override
+    public synchronized boolean attach(int number, HostedReplica started) {
+        boolean isFirst = replica == null;
+        if (isFirst || number > generation) {
+            generation = number;
+            replica = started;
+        }
+        return isFirst;
+    }
+
+    @Override
+    public void onAwake() {
+        Runnable task = parked.get() == null ? null : parked.getAndSet(null);
+        if (task != null) {
+            task.run();
+        }
+    }
+
+    @Override
+    public void whenAwake(Runnable task) {
+        parked.set(task);
+        if (asleep().isEmpty()) {
+            onAwake();
+        }
+    }
+
+    @Override
+    public void releaseFollowers(List<NodeId> followers) {
+        node.control()
+                .loop(
+                        () ->
+                                followers.stream()
+                                        .map(node.peers()::get)
+                                        .filter(Objects::nonNull)
+                                        .forEach(peer -> peer.release(group)));
+    }
+
+    @Override
+    public long silentNanos(NodeId leader, long sinceNanos) {
+        PeerNode peer = node.peers().get(leader);
+        Release last = release;
+        boolean isReleased =
+                last != null && last.leader.equals(leader) && last.atNanos - sinceNanos > 0;
+        int ticks = peer == null || isReleased ? Integer.MAX_VALUE : peer.silentTicks(sinceNanos);
+        return ticks == Integer.MAX_VALUE ? Long.MAX_VALUE : ticks * node.tickNanos();
+    }
+
+    @Override
+    public boolean isAlive(NodeId other) {
+        return node.peers().isAlive(other);
+    }
+
+    @Override
+    public boolean isPreferred(List<NodeId> voters) {
+        return node.peers().isPreferred(group, voters);
+    }
+
+    @Override
+    public boolean isNew() {
+        return !admission.hasMet();
+    }
+}

@@ -1,0 +1,129 @@
+package io.quorate.runtime.replica;
+
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
+import io.quorate.api.Providers;
+import io.quorate.api.ReplicaRuntime;
+import io.quorate.api.StorageContext;
+import io.quorate.api.Transport;
+import io.quorate.runtime.host.LaneSource;
+import io.quorate.runtime.node.GroupNode;
+import io.quorate.runtime.node.NodeEnvironment;
+import io.quorate.runtime.node.NodeRepair;
+import io.quorate.runtime.repair.Repair;
+import io.quorate.runtime.repair.RepairableGroup;
+import io.quorate.runtime.storage.DamagedStorage;
+import io.quorate.runtime.storage.LogFormats;
+import io.quorate.runtime.storage.RepairableStorage;
+import io.quorate.runtime.storage.SharedStorage;
+import io.quorate.runtime.storage.WalStorageProvider;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Starts a {@link GroupNode} on real files, threads and clocks, after as many repairs as it takes.
+ */
+final class NodeStart {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeStart.class);
+
+    /** More damage may appear during a repair. */
+    private static final int ATTEMPTS_MAX = 8;
+
+    private final ReplicaRuntime.NodePlan plan;
+    private final StorageContext context;
+    private final NodeEnvironment environment;
+    private final LogFormats formats;
+
+    NodeStart(ReplicaRuntime.NodePlan plan) {
+        this.plan = plan;
+        this.context =
+                new StorageContext(
+                        plan.cluster(),
+                        plan.self().id(),
+                        SharedStorage.OWNER,
+                        plan.folder(),
+                        plan.storageSettings());
+        this.environment =
+                new NodeEnvironment(
+                        LaneSource.withThreads(
+                                "node-" + plan.self().id(), plan.nodeLimits().applyThreads()),
+                        Providers.engines().all(),
+                        System::currentTimeMillis,
+                        new SecureRandom()::nextLong);
+        this.formats = SharedStorage.formats(environment::formatOf);
+    }
+
+    GroupNode start() {
+        try {
+            return startRepaired();
+        } catch (RuntimeException | Error e) {
+            environment.lanes().close();
+            throw e;
+        }
+    }
+
+    private GroupNode startRepaired() {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return startOnce();
+            } catch (ConsensusException e) {
+                if (!(e.error() instanceof ConsensusError.Corrupt damage)
+                        || !context.settings().bool(WalStorageProvider.REPAIR)
+                        || attempt == ATTEMPTS_MAX) {
+                    throw e;
+                }
+                repair(damage);
+            }
+        }
+    }
+
+    private GroupNode startOnce() {
+        RepairableStorage files = RepairableStorage.open(context, formats, this::logRepaired);
+        @Nullable Transport transport = null;
+        try {
+            transport = plan.transports().apply(files.storage().incarnation(), SharedStorage.OWNER);
+            return GroupNode.start(plan, environment, new SharedStorage(files), transport);
+        } catch (RuntimeException | Error e) {
+            if (transport != null) {
+                transport.close();
+            }
+            files.storage().close();
+            throw e;
+        }
+    }
+
+    private void repair(ConsensusError.Corrupt damage) {
+        LOG.warn("node {} has found: {}", context.node(), damage.message());
+        try (DamagedStorage storage = DamagedStorage.open(context, formats);
+                Transport transport =
+                        plan.transports().apply(storage.incarnation(), SharedStorage.OWNER);
+                Repair repair = NodeRepair.ofLog(storage, plan, environment, transport)) {
+            transport.start();
+            RepairableGroup.await(repair.start(damage, OptionalLong.of(0), plan.nodes()), context)
+                    .ifPresent(
+                            source ->
+                                    logRepaired(
+                                            damage.file()
+                                                    + " was damaged or missing, and the repair took "
+                                                    + source));
+        } catch (IOException e) {
+            throw new ConsensusException(
+                    new ConsensusError.StorageFailed(
+                            context.directory() + " cannot be repaired: " + e),
+                    e);
+        } catch (ConsensusException e) {
+            // Callers need the damaged file; the cause says why it cannot be repaired.
+            throw e.error() instanceof ConsensusError.Corrupt
+                    ? new ConsensusException(damage, e)
+                    : e;
+        }
+    }
+
+    private void logRepaired(String what) {
+        LOG.warn("node {} is repaired: {}", context.node(), what);
+    }
+}

@@ -1,0 +1,117 @@
+package io.quorate.runtime.storage;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.ConsensusException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Frees the oldest segment of a shared log by copying the records that are still needed to the
+ * log's end. The copies keep their LSNs, so no group takes part, or need even be open. Used on the
+ * files lane.
+ *
+ * <p>A segment is emptied if that costs little, or if less than half of the log is needed. So on
+ * average, copies write no more than the groups do.
+ */
+final class Relocation {
+    private static final Logger LOG = LoggerFactory.getLogger(Relocation.class);
+
+    /** A segment costs little to empty if at most one part in this many is needed. */
+    private static final int CHEAP_DIVISOR = 8;
+
+    /** The bytes that one step queues, in front of the groups' next records. */
+    private static final long STEP_BYTES = 1 << 20;
+
+    private final SegmentFiles files;
+    private final CommitLane lane;
+
+    /** The log of the last copy of a step that is not durable yet. */
+    private volatile @Nullable GroupLog awaited;
+
+    private long damagedSegment;
+
+    Relocation(SegmentFiles files, CommitLane lane) {
+        this.files = files;
+        this.lane = lane;
+    }
+
+    /**
+     * Whether the copies of a step have become durable, so that the next is due. May be called on
+     * any thread.
+     */
+    boolean hasFinishedStep() {
+        GroupLog last = awaited;
+        return last != null && !last.hasPendingCopies();
+    }
+
+    /**
+     * Copies the next part of the oldest segment, if that is due.
+     *
+     * @return whether the copies are durable already, so that no commit will report the end of the
+     *     step
+     */
+    boolean step(List<GroupLog> logs) {
+        if (awaited != null && !hasFinishedStep()) {
+            return false;
+        }
+        awaited = null;
+        SegmentFiles.Range range = files.range();
+        if (range.first() == range.active()
+                || range.first() == damagedSegment
+                || files.lacksSpace()
+                || !isWorthEmptying(range, logs)) {
+            return false;
+        }
+        try {
+            copyFrom(range.first(), logs);
+        } catch (ConsensusException e) {
+            damagedSegment = range.first();
+            LOG.warn(
+                    "segment {} of the log stays until a restart repairs it: {}",
+                    damagedSegment,
+                    e.getMessage());
+        }
+        return hasFinishedStep();
+    }
+
+    private boolean isWorthEmptying(SegmentFiles.Range range, List<GroupLog> logs) {
+        long needed = 0;
+        long neededInOldest = 0;
+        for (GroupLog log : logs) {
+            needed += log.bytes();
+            for (RecordIndex.Extent extent : log.extentsIn(range.first())) {
+                neededInOldest += extent.bytes();
+            }
+        }
+        long segmentBytes = files.segmentBytes();
+        return neededInOldest <= segmentBytes / CHEAP_DIVISOR
+                || (range.active() - range.first() - 1) * segmentBytes > 2 * needed;
+    }
+
+    private void copyFrom(long segment, List<GroupLog> logs) {
+        long bytes = 0;
+        for (GroupLog log : logs) {
+            for (RecordIndex.Extent extent : log.extentsIn(segment)) {
+                for (long lsn = extent.firstLsn();
+                        lsn < extent.endLsn() && bytes < STEP_BYTES;
+                        lsn++) {
+                    bytes += copy(log, lsn);
+                }
+            }
+        }
+    }
+
+    private int copy(GroupLog log, long lsn) {
+        Bytes record;
+        try {
+            record = log.read(lsn);
+        } catch (IllegalArgumentException releasedMeanwhile) {
+            return 0;
+        }
+        lane.copy(log, lsn, record);
+        awaited = log;
+        return WalFormat.recordSize(record.size());
+    }
+}

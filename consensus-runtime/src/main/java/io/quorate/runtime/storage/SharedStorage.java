@@ -1,0 +1,229 @@
+package io.quorate.runtime.storage;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
+import io.quorate.api.LogFormat;
+import io.quorate.api.SnapshotInfo;
+import io.quorate.api.Storage;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The storage of a node with many groups: one {@link WalStorage} whose logs come and go.
+ * Thread-safe.
+ *
+ * <p>A log's number is never used twice while any of its data exists. Its low bits are its
+ * <em>kind</em>, which names the engine that writes it, so the storage can outline each record
+ * without reading any log.
+ */
+public final class SharedStorage implements AutoCloseable {
+
+    /**
+     * The engine name that the storage is marked with. It keeps out builds that cannot read copies
+     * of records.
+     */
+    public static final String OWNER = "many-groups";
+
+    /** The log in which the node lists its groups. Its records are their own outlines. */
+    public static final int CATALOG = 0;
+
+    private static final int KIND_BITS = 4;
+
+    /** A log that stays empty, since no engine has its kind. */
+    public static final int UNUSED = 1 << KIND_BITS;
+
+    private static final int KINDS_MAX = 1 << KIND_BITS;
+
+    /** The metadata record with the names of the engines; the first one is kind 1. */
+    private static final int ENGINES_NOTE = 0;
+
+    private static final LogFormat VERBATIM =
+            new LogFormat() {
+                @Override
+                public Bytes substitute(Bytes record, Substitution substitution) {
+                    return record;
+                }
+
+                @Override
+                public List<Bytes> compact(List<Bytes> outlines, Optional<SnapshotInfo> snapshot) {
+                    return outlines;
+                }
+            };
+
+    private final RepairableStorage files;
+    private final WalStorage wal;
+    private final List<String> engines;
+    private int lastSerial;
+
+    /** Takes over a storage that was opened for {@link #OWNER}, with {@link #formats}. */
+    public SharedStorage(RepairableStorage files) {
+        this.files = files;
+        this.wal = files.wal();
+        this.engines = new ArrayList<>(enginesIn(wal::note));
+        wal.logNumbers().forEach(this::reserve);
+    }
+
+    /** The formats of a shared storage, by the kind of log. */
+    public static LogFormats formats(Function<String, Optional<LogFormat>> ofEngine) {
+        return (owner, notes) -> {
+            SortedMap<Integer, LogFormat> formats =
+                    new TreeMap<>(Map.of(kindOf(CATALOG), VERBATIM));
+            List<String> names = enginesIn(notes);
+            for (String name : names) {
+                ofEngine.apply(name)
+                        .ifPresent(format -> formats.put(names.indexOf(name) + 1, format));
+            }
+            return formats;
+        };
+    }
+
+    private static List<String> enginesIn(IntFunction<Optional<Bytes>> notes) {
+        return notes.apply(ENGINES_NOTE)
+                .map(note -> note.toUtf8().lines().toList())
+                .orElse(List.of());
+    }
+
+    /** The key of a log in {@link #formats}. */
+    public static int kindOf(int log) {
+        return log & (KINDS_MAX - 1);
+    }
+
+    /**
+     * The storage, for logs that {@link #allocate} has returned. Metadata records from 1 on are
+     * free.
+     */
+    public Storage storage() {
+        return wal;
+    }
+
+    /** The storage with its redundant files, for the scrub and for damaged peers. */
+    public RepairableStorage files() {
+        return files;
+    }
+
+    private synchronized void reserve(int log) {
+        lastSerial = Math.max(lastSerial, log >>> KIND_BITS);
+    }
+
+    /** The number of a new, empty log. The first one of each engine blocks on the disk. */
+    public synchronized int allocate(String engine) {
+        if (lastSerial == Integer.MAX_VALUE >>> KIND_BITS
+                || (!engines.contains(engine) && engines.size() + 1 == KINDS_MAX)) {
+            throw new ConsensusError.Invalid(
+                            "this node has had too many logs or engines; move its groups to a new node")
+                    .asException();
+        }
+        if (!engines.contains(engine)) {
+            addEngine(engine);
+        }
+        return ++lastSerial << KIND_BITS | (engines.indexOf(engine) + 1);
+    }
+
+    private void addEngine(String engine) {
+        wal.putNote(
+                ENGINES_NOTE,
+                Bytes.utf8(
+                        Stream.concat(engines.stream(), Stream.of(engine))
+                                .collect(Collectors.joining("\n"))));
+        try {
+            wal.files().redundancy().logOpens(wal.manifest());
+        } catch (IOException e) {
+            throw failed("the list of engines cannot be read", e);
+        }
+        engines.add(engine);
+    }
+
+    /**
+     * Blocks until all records of a log are durable. Other logs share the sync.
+     *
+     * @throws ConsensusException with {@link ConsensusError.StorageFailed}, or with {@link
+     *     ConsensusError.DiskFull} if the records still wait for space
+     */
+    public void awaitDurable(int log) {
+        if (!wal.records(log).map(wal::awaitDurable).orElse(true)) {
+            throw failure()
+                    .orElseGet(
+                            () ->
+                                    new ConsensusError.DiskFull(
+                                            files.disk().description()
+                                                    + " has no space for the next segment of the log"))
+                    .asException();
+        }
+    }
+
+    /** Why the log has failed, if it has. */
+    public Optional<ConsensusError> failure() {
+        return Optional.ofNullable(wal.lane().failure());
+    }
+
+    /**
+     * Frees the records and snapshots of a closed log. After a crash they may reappear, until
+     * {@link #retainOnly} is called.
+     */
+    public void destroy(int log) {
+        try {
+            wal.destroy(log);
+        } catch (IOException e) {
+            throw failed("the files of log " + log + " cannot be removed", e);
+        }
+    }
+
+    /** Destroys all logs but these and the catalog. Call it once, before {@link #allocate}. */
+    public void retainOnly(Set<Integer> logs) {
+        logs.forEach(this::reserve);
+        wal.logNumbers().stream()
+                .filter(log -> log != CATALOG && !logs.contains(log))
+                .forEach(this::destroy);
+        Set<String> receptions =
+                logs.stream().map(SnapshotFormat::receptionName).collect(Collectors.toSet());
+        try {
+            for (String name : files.disk().list()) {
+                if (SnapshotFormat.isReceptionName(name) && !receptions.contains(name)) {
+                    files.disk().remove(name);
+                }
+            }
+        } catch (IOException e) {
+            throw failed("unfinished snapshots cannot be removed", e);
+        }
+        wal.reclaimSoon();
+    }
+
+    /** The space that the unreleased records of a log take. */
+    public long bytes(int log) {
+        return wal.records(log).map(GroupLog::bytes).orElse(0L);
+    }
+
+    /** The size of the segments that hold records. */
+    public long segmentBytes() {
+        SegmentFiles.Range range = wal.files().range();
+        return (range.active() - range.first() + 1) * wal.files().segmentBytes();
+    }
+
+    /** The number of syncs of the log since it was created. It never falls, unless data is lost. */
+    public long batches() {
+        return wal.lane().batches();
+    }
+
+    private ConsensusException failed(String what, IOException e) {
+        return new ConsensusException(
+                new ConsensusError.StorageFailed(
+                        files.disk().description() + ": " + what + ": " + e),
+                e);
+    }
+
+    @Override
+    public void close() {
+        wal.close();
+    }
+}

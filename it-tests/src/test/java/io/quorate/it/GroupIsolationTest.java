@@ -1,0 +1,169 @@
+package io.quorate.it;
+
+import static io.quorate.it.NodeCluster.join;
+import static io.quorate.testkit.transport.TransportRig.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Codec;
+import io.quorate.api.NodeLimits;
+import io.quorate.api.ProposalResult;
+import io.quorate.api.Replica;
+import io.quorate.api.TypedStateMachine;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The groups of a {@link ReplicaNode} do not harm each other. */
+@Timeout(180)
+class GroupIsolationTest {
+    private static final int MIB = 1 << 20;
+    private static final Codec<Bytes> VERBATIM = Codec.of(Bytes::toByteArray, Bytes::wrap);
+    private static final Bytes LARGE = Bytes.wrap(new byte[MIB / 4]);
+
+    /** Keeps nothing, and runs an action for each command. */
+    private static final class Sink extends TypedStateMachine<Bytes, Bytes> {
+        private final Runnable action;
+
+        Sink(Runnable action) {
+            super(VERBATIM, VERBATIM);
+            this.action = action;
+        }
+
+        @Override
+        protected Bytes execute(Bytes command) {
+            action.run();
+            return Bytes.EMPTY;
+        }
+
+        @Override
+        protected void save(DataOutputStream out) {}
+
+        @Override
+        protected void load(DataInputStream in) {}
+    }
+
+    @TempDir Path folder;
+
+    private NodeCluster cluster;
+
+    @AfterEach
+    void close() {
+        cluster.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"raft,true", "paxos,false"})
+    void theLogIsFreedBesideAQuietGroup(String engine, boolean isQuietOpen) throws IOException {
+        cluster =
+                new NodeCluster(
+                        folder,
+                        3,
+                        "inmemory",
+                        builder ->
+                                builder.storageSettings(Map.of("segment_bytes", "8MiB"))
+                                        .limits(NodeLimits.DEFAULT.withLogBytes(8 * MIB)));
+        cluster.add(1, engine, 1, 2, 3);
+        join(cluster.submit(1, 1, "quiet"));
+        if (!isQuietOpen) {
+            cluster.replica(1, 1).close();
+        }
+        IntStream.of(1, 2, 3)
+                .forEach(
+                        id ->
+                                cluster.node(id)
+                                        .add(
+                                                0,
+                                                cluster.members(1, 2, 3),
+                                                new Sink(() -> {}),
+                                                engine,
+                                                Map.of()));
+
+        for (int i = 0; i < 300; i++) {
+            join(cluster.replica(1, 0).submit(LARGE));
+        }
+
+        await(
+                "the log of 75 MiB to shrink",
+                () ->
+                        IntStream.of(1, 2, 3)
+                                .allMatch(id -> cluster.node(id).status().logBytes() <= 32 * MIB));
+        IntStream.of(1, 2, 3).forEach(cluster::stop);
+        try (Stream<Path> files = Files.walk(cluster.folder(1))) {
+            assertThat(files.mapToLong(file -> file.toFile().length()).sum()).isLessThan(64 * MIB);
+        }
+        IntStream.of(1, 2, 3).forEach(id -> cluster.start(id).open(1, cluster.newJournal(id, 1)));
+        assertThat(cluster.commandsAt(1, 1)).containsExactly("quiet");
+    }
+
+    @Test
+    void aBlockedStateMachineTakesAtMostItsShareOfMemory() throws IOException {
+        cluster =
+                new NodeCluster(
+                        folder,
+                        1,
+                        "inmemory",
+                        builder -> builder.limits(NodeLimits.DEFAULT.withRequestBytes(20 * MIB)));
+        CompletableFuture<Void> gate = new CompletableFuture<>();
+        Replica blocked = cluster.node(1).add(0, cluster.members(1), new Sink(gate::join));
+        cluster.add(1, "raft", 1);
+        cluster.leader(0);
+
+        List<CompletionStage<ProposalResult>> results =
+                IntStream.range(0, 80).mapToObj(i -> blocked.propose(LARGE)).toList();
+
+        assertThat(cluster.node(1).status().requestBytes()).isBetween(8L * MIB, 11L * MIB);
+        assertThat(join(results.get(79))).asString().contains("share of the node's memory");
+        assertThat(join(cluster.submit(1, 1, "x".repeat(60_000)))).isEqualTo("1");
+        gate.complete(null);
+        results.forEach(NodeCluster::join);
+        await("the memory to be free", () -> cluster.node(1).status().requestBytes() == 0);
+    }
+
+    @Test
+    void aFailingStateMachineStopsOnlyItsOwnReplica() throws IOException {
+        cluster = new NodeCluster(folder, 3, "inmemory", builder -> builder);
+        cluster.add(1, "raft", 1, 2, 3);
+        Replica failing =
+                cluster.node(1)
+                        .add(
+                                0,
+                                cluster.members(1, 2, 3),
+                                new Sink(
+                                        () -> {
+                                            throw new UncheckedIOException(
+                                                    new IOException("broken on purpose"));
+                                        }));
+        IntStream.of(2, 3)
+                .forEach(
+                        id ->
+                                cluster.node(id)
+                                        .add(0, cluster.members(1, 2, 3), new Sink(() -> {})));
+
+        join(cluster.replica(2, 0).submit(Bytes.utf8("a")));
+
+        await("the failure", () -> failing.failure().isPresent());
+        assertThat(cluster.node(1).status().failed()).isEqualTo(1);
+        assertThat(join(cluster.submit(1, 1, "b"))).isEqualTo("1");
+        failing.close();
+        AtomicInteger applied = new AtomicInteger();
+        Replica reopened = cluster.node(1).open(0, new Sink(applied::incrementAndGet));
+        assertThat(join(reopened.read(applied::get))).isEqualTo(1);
+    }
+}

@@ -1,0 +1,102 @@
+package io.quorate.it;
+
+import static io.quorate.it.NodeCluster.join;
+import static io.quorate.testkit.transport.TransportRig.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
+import io.quorate.api.ReplicaNode;
+import io.quorate.it.ReplicaGroup.Journal;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Damaged and lost files of a {@link ReplicaNode}. */
+@Timeout(180)
+class GroupRepairTest {
+    @TempDir Path folder;
+
+    private NodeCluster cluster;
+
+    @AfterEach
+    void close() {
+        cluster.close();
+    }
+
+    @BeforeEach
+    void create() throws IOException {
+        cluster = new NodeCluster(folder, 4, "inmemory", builder -> builder);
+        cluster.add(0, "raft", 1, 2, 3);
+        cluster.add(1, "paxos", 2, 3, 4);
+        for (int group = 0; group < 2; group++) {
+            join(cluster.submit(3, group, "precious command"));
+            join(cluster.submit(3, group, "later"));
+            assertThat(cluster.commandsAt(3, group)).hasSize(2);
+        }
+    }
+
+    private void assertIntact() {
+        for (int group = 0; group < 2; group++) {
+            join(cluster.submit(3, group, "after"));
+            assertThat(cluster.commandsAt(3, group))
+                    .containsExactly("precious command", "later", "after");
+        }
+    }
+
+    @Test
+    void aDamagedLogIsRepairedFromThePeersOfEachGroup() throws IOException {
+        cluster.stop(3);
+        assertThat(FileDamage.overwrite(cluster.folder(3), "precious command")).isPositive();
+
+        cluster.reopen(3);
+
+        assertIntact();
+    }
+
+    @Test
+    void damagedSnapshotsAreFetchedWhenTheirGroupsOpen() throws IOException {
+        List<Path> snapshots = new ArrayList<>();
+        for (int group = 0; group < 2; group++) {
+            join(cluster.replica(3, group).engine().snapshot());
+        }
+        cluster.stop(3);
+        try (Stream<Path> files = Files.list(cluster.folder(3))) {
+            files.filter(file -> file.getFileName().toString().startsWith("snapshot-"))
+                    .forEach(snapshots::add);
+        }
+        assertThat(snapshots).hasSize(2);
+        for (Path snapshot : snapshots) {
+            byte[] bytes = Files.readAllBytes(snapshot);
+            bytes[bytes.length / 2] ^= 1;
+            Files.write(snapshot, bytes);
+        }
+
+        cluster.reopen(3);
+
+        assertIntact();
+    }
+
+    @Test
+    void aNodeThatHasLostItsFolderStops() throws IOException {
+        cluster.stop(3);
+        Files.move(cluster.folder(3), folder.resolve("lost"));
+
+        ReplicaNode empty = cluster.start(3);
+
+        await("the node to stop", () -> empty.status().failure().isPresent());
+        assertThat(empty.status().failure()).containsInstanceOf(ConsensusError.Amnesia.class);
+        assertThatThrownBy(() -> empty.add(0, cluster.members(1, 2, 3), new Journal()))
+                .isInstanceOf(ConsensusException.class);
+        assertThat(join(cluster.submit(1, 0, "after"))).isEqualTo("3");
+    }
+}

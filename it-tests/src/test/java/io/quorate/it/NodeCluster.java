@@ -1,0 +1,165 @@
+package io.quorate.it;
+
+import io.quorate.api.Member;
+import io.quorate.api.NodeId;
+import io.quorate.api.Replica;
+import io.quorate.api.ReplicaNode;
+import io.quorate.api.ReplicaNodeBuilder;
+import io.quorate.api.SubmitLimits;
+import io.quorate.it.ReplicaGroup.Journal;
+import io.quorate.process.UnusedPorts;
+import io.quorate.testkit.transport.TransportRig;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * {@link ReplicaNode}s in this process. Each replica has a {@link Journal} unless a test gives it
+ * another state.
+ */
+final class NodeCluster implements AutoCloseable {
+    static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    private final Path folder;
+    private final String transport;
+    private final UnaryOperator<ReplicaNodeBuilder> options;
+    private final List<Member> all;
+    private final Map<Integer, ReplicaNode> nodes = new TreeMap<>();
+    private final Map<List<Integer>, Journal> journals = new HashMap<>();
+
+    NodeCluster(Path folder, int count, String transport, UnaryOperator<ReplicaNodeBuilder> options)
+            throws IOException {
+        this.folder = folder;
+        this.transport = transport;
+        this.options = options;
+        String host = transport.equals("inmemory") ? UUID.randomUUID().toString() : "127.0.0.1";
+        this.all =
+                Member.voters(
+                        UnusedPorts.find(count).stream()
+                                .map(port -> host + ":" + port)
+                                .toArray(String[]::new));
+        all.forEach(member -> start(member.id().value()));
+    }
+
+    static <T> T join(CompletionStage<T> stage) {
+        return stage.toCompletableFuture().join();
+    }
+
+    Path folder(int id) {
+        return folder.resolve("node-" + id);
+    }
+
+    List<Member> members(int... ids) {
+        return IntStream.of(ids).mapToObj(id -> all.get(id - 1)).toList();
+    }
+
+    /** Starts a node, with its groups closed. */
+    ReplicaNode start(int id) {
+        ReplicaNodeBuilder builder =
+                ReplicaNode.builder(NodeId.of(id), all, folder(id))
+                        .engine("raft")
+                        .transport(transport)
+                        .limits(SubmitLimits.DEFAULT.withTimeout(PATIENCE));
+        nodes.put(id, options.apply(builder).start());
+        return node(id);
+    }
+
+    /** Starts a node, and opens its groups. */
+    void reopen(int id) {
+        start(id).groups().forEach(group -> node(id).open(group, newJournal(id, group)));
+    }
+
+    void stop(int id) {
+        nodes.remove(id).close();
+    }
+
+    ReplicaNode node(int id) {
+        return nodes.get(id);
+    }
+
+    void add(int group, String engine, int... ids) {
+        for (int id : ids) {
+            node(id).add(group, members(ids), newJournal(id, group), engine, Map.of());
+        }
+    }
+
+    Journal newJournal(int id, int group) {
+        Journal journal = new Journal();
+        journals.put(List.of(id, group), journal);
+        return journal;
+    }
+
+    Replica replica(int id, int group) {
+        return node(id).replica(group).orElseThrow();
+    }
+
+    CompletionStage<String> submit(int id, int group, String command) {
+        return replica(id, group).typed(journals.get(List.of(id, group))).submit(command);
+    }
+
+    List<String> commandsAt(int id, int group) {
+        Journal journal = journals.get(List.of(id, group));
+        return join(replica(id, group).read(() -> List.copyOf(journal.commands)));
+    }
+
+    /** The running node that leads a group. */
+    int leader(int group) {
+        AtomicInteger leader = new AtomicInteger();
+        TransportRig.await(
+                "a leader of group " + group,
+                () -> {
+                    nodes.forEach(
+                            (id, node) ->
+                                    node.replica(group)
+                                            .filter(replica -> replica.engine().status().leading())
+                                            .ifPresent(replica -> leader.set(id)));
+                    return leader.get() > 0;
+                });
+        return leader.get();
+    }
+
+    /** Waits until all open groups sleep with a leader. */
+    void awaitSleep() {
+        try {
+            TransportRig.await(
+                    "all groups to sleep",
+                    () ->
+                            nodes.values().stream()
+                                    .map(ReplicaNode::status)
+                                    .allMatch(
+                                            status ->
+                                                    status.asleep() == status.open()
+                                                            && status.leaderless() == 0));
+        } catch (AssertionError e) {
+            throw new AssertionError(
+                    nodes.values().stream()
+                            .flatMap(
+                                    node ->
+                                            node.groups().stream()
+                                                    .limit(4)
+                                                    .flatMap(group -> node.replica(group).stream()))
+                            .map(replica -> replica.engine().explain())
+                            .collect(Collectors.joining("\n")),
+                    e);
+        }
+    }
+
+    List<Integer> leaderCounts() {
+        return nodes.values().stream().map(node -> node.status().leading()).toList();
+    }
+
+    @Override
+    public void close() {
+        nodes.values().forEach(ReplicaNode::close);
+    }
+}
