@@ -5,6 +5,7 @@ import io.quorate.bench.counter.CounterCommand;
 import io.quorate.bench.engine.EngineBenchmark;
 import io.quorate.bench.engine.EngineOptions;
 import io.quorate.bench.failover.FailoverCommand;
+import io.quorate.bench.groups.GroupsCommand;
 import io.quorate.bench.server.ServerCommand;
 import io.quorate.bench.snapshot.SnapshotCommand;
 import io.quorate.bench.switching.SwitchCommand;
@@ -36,7 +37,8 @@ import picocli.CommandLine.Mixin;
             "  quorate bench failover",
             "  quorate bench counter",
             "  quorate bench switch",
-            "  quorate bench snapshot"
+            "  quorate bench snapshot",
+            "  quorate bench groups"
         },
         subcommands = {
             ServerCommand.class,
@@ -44,7 +46,8 @@ import picocli.CommandLine.Mixin;
             FailoverCommand.class,
             CounterCommand.class,
             SwitchCommand.class,
-            SnapshotCommand.class
+            SnapshotCommand.class,
+            GroupsCommand.class
         })
 final class BenchCommand implements Callable<Integer> {
 

@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ChildJvm {
 
+    /** The options of a child that shares the memory of the machine with a few others. */
+    public static final List<String> SHARED_MEMORY = List.of("-Xms256m", "-XX:MaxRAMPercentage=15");
+
     private static final int LAST_LINES = 5;
 
     private final String name;

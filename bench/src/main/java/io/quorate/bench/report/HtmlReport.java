@@ -23,6 +23,7 @@ public final class HtmlReport {
                     "glance.js",
                     "engines.js",
                     "failover.js",
+                    "groups.js",
                     "switch.js",
                     "transports.js",
                     "report.js");
@@ -35,7 +36,8 @@ public final class HtmlReport {
     /**
      * Writes the page, replacing the file if it exists.
      *
-     * @param view {@code engines}, {@code failover}, {@code switch} or {@code transport}
+     * @param view {@code engines}, {@code failover}, {@code groups}, {@code switch} or {@code
+     *     transport}
      * @param report a record with the components {@code machine} and {@code options}
      */
     public static void write(Path file, String view, Object report) throws IOException {

@@ -3,6 +3,7 @@
 const VIEWS = {
   engines: ["Engines, transports and storages side by side", showEngines],
   failover: ["The leader killed under load", showFailover],
+  groups: ["Many groups on three nodes", showGroups],
   switch: ["The engine changed under load", showSwitch],
   transport: ["Transports side by side", showTransports],
 };

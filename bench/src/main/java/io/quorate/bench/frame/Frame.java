@@ -1,24 +1,15 @@
-package io.quorate.bench.engine;
+package io.quorate.bench.frame;
 
-import io.quorate.bench.cluster.NodeStatus;
 import java.io.Flushable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 
 /**
- * The wire format between a {@link RemoteReplica} and its child JVM. A frame consists of the length
- * of its content, a request number that the response repeats, a kind, and the content.
+ * The wire format between a {@link FrameClient} and a {@link FrameServer}. A frame consists of the
+ * length of its content, a request number that the response repeats, a kind, and the content.
  */
 final class Frame {
-
-    static final byte PROPOSE = 1;
-    static final byte READ = 2;
-
-    /** The response to this request has a {@link NodeStatus} as JSON in its message. */
-    static final byte STATUS = 3;
-
-    static final byte SUBMIT = 4;
 
     static final int HEADER_BYTES = Integer.BYTES + Long.BYTES + 1;
     static final int BUFFER_BYTES = 64 << 10;

@@ -1,4 +1,4 @@
-package io.quorate.bench.engine;
+package io.quorate.bench.frame;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -65,7 +65,7 @@ class FrameTest {
     void nothingLeavesBeforeItIsFlushed() throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         FrameWriter writer = new FrameWriter(out);
-        writer.write(1, Frame.READ, ByteBuffer.allocate(0));
+        writer.write(1, (byte) 2, ByteBuffer.allocate(0));
         assertThat(out.size()).isZero();
         writer.flush();
         assertThat(out.size()).isEqualTo(Frame.HEADER_BYTES);

@@ -1,4 +1,4 @@
-package io.quorate.bench.engine;
+package io.quorate.bench.frame;
 
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,0 +1,131 @@
+package io.quorate.bench.groups;
+
+import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
+import io.quorate.bench.cluster.ChildJvm;
+import io.quorate.bench.load.Load;
+import io.quorate.bench.load.Outcome;
+import io.quorate.bench.load.Target;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Numbers the writes to each group, remembers the acknowledged ones, and looks for them in the end.
+ * Thread-safe.
+ */
+final class GroupWrites {
+    private static final int BATCH = 256;
+
+    /**
+     * @param repeated writes that were applied more than once
+     */
+    record Audit(long acknowledged, long lost, long repeated) {}
+
+    private final GroupCluster cluster;
+    private final int bytes;
+    private final AtomicIntegerArray next;
+    private final List<BitSet> acknowledged;
+
+    GroupWrites(GroupCluster cluster, GroupsOptions options) {
+        this.cluster = cluster;
+        this.bytes = options.size;
+        this.next = new AtomicIntegerArray(options.groups);
+        this.acknowledged = Stream.generate(BitSet::new).limit(options.groups).toList();
+    }
+
+    /** Buffers a write until the node is flushed. */
+    CompletableFuture<Outcome> write(ChildNode node, int group) {
+        int number = next.getAndIncrement(group);
+        return node.write(group, number, bytes)
+                .thenApply(
+                        outcome -> {
+                            if (outcome.isDone()) {
+                                BitSet numbers = acknowledged.get(group);
+                                synchronized (numbers) {
+                                    numbers.set(number);
+                                }
+                            }
+                            return outcome;
+                        });
+    }
+
+    /**
+     * Writes to these groups, at the nodes that {@code routes} names, and waits for the outcomes.
+     */
+    void writeOnce(List<Integer> groups, IntFunction<ChildNode> routes) {
+        for (List<Integer> batch : Lists.partition(groups, BATCH)) {
+            List<CompletableFuture<Outcome>> outcomes =
+                    batch.stream().map(group -> write(routes.apply(group), group)).toList();
+            cluster.running().forEach(ChildNode::flush);
+            for (CompletableFuture<Outcome> outcome : outcomes) {
+                if (!outcome.join().isDone()) {
+                    throw new IllegalStateException("a write failed: " + outcome.join().message());
+                }
+            }
+        }
+    }
+
+    /**
+     * Writes to the first {@code active} groups, at their present leaders. Each slot of the load
+     * keeps to one node, and takes that node's groups in turn.
+     */
+    Target toFirst(int active) {
+        List<ChildNode> routes = cluster.routes().subList(0, active);
+        Map<ChildNode, List<Integer>> led =
+                IntStream.range(0, active).boxed().collect(Collectors.groupingBy(routes::get));
+        Map<ChildNode, AtomicInteger> turns = Maps.toMap(led.keySet(), node -> new AtomicInteger());
+        return new Target() {
+            @Override
+            public @Nullable Outcome begin(Load.Call call) {
+                ChildNode node = routes.get(call.slot() % active);
+                List<Integer> groups = Objects.requireNonNull(led.get(node));
+                int turn = Objects.requireNonNull(turns.get(node)).getAndIncrement();
+                return call.follow(write(node, groups.get(Math.floorMod(turn, groups.size()))));
+            }
+
+            @Override
+            public void flush() {
+                led.keySet().forEach(ChildNode::flush);
+            }
+
+            @Override
+            public long cpuNanos() {
+                return cluster.cpuNanos() + ChildJvm.parentCpuNanos();
+            }
+
+            @Override
+            public long logSyncs() {
+                return cluster.statuses().stream().mapToLong(NodeMain.Status::logSyncs).sum();
+            }
+        };
+    }
+
+    /** Reads every group. No write may be in flight. */
+    Audit audit() {
+        List<ChildNode> routes = cluster.routes();
+        long lost = 0;
+        long repeated = 0;
+        for (List<Integer> batch :
+                Lists.partition(IntStream.range(0, routes.size()).boxed().toList(), BATCH)) {
+            Map<Integer, CompletableFuture<NumberSet.Contents>> reads =
+                    Maps.toMap(batch, group -> routes.get(group).contents(group));
+            for (Map.Entry<Integer, CompletableFuture<NumberSet.Contents>> read :
+                    reads.entrySet()) {
+                lost += read.getValue().join().countLost(acknowledged.get(read.getKey()));
+                repeated += read.getValue().join().repeated();
+            }
+        }
+        return new Audit(
+                acknowledged.stream().mapToLong(BitSet::cardinality).sum(), lost, repeated);
+    }
+}

@@ -1,0 +1,198 @@
+package io.quorate.bench.groups;
+
+import com.google.common.collect.Maps;
+import com.google.common.io.Closer;
+import io.quorate.bench.cluster.TemporaryFolder;
+import io.quorate.bench.load.Load;
+import io.quorate.bench.load.Measurement;
+import io.quorate.bench.load.Threads;
+import io.quorate.bench.load.WarmUp;
+import io.quorate.bench.report.DiskProbe;
+import io.quorate.bench.report.Machine;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Takes a cluster with many groups through its start, idleness, load, the kill of one node, and the
+ * kill of all.
+ */
+final class GroupsBenchmark {
+    /** How many of a killed node's groups are asked for a write. */
+    private static final int ASKED = 32;
+
+    private static final int WARM_UP_WINDOW = 8;
+    private static final Duration CRASH_LOAD = Duration.ofSeconds(1);
+
+    private record Failover(double askedWriteSeconds, GroupsReport.Course course) {}
+
+    private final GroupsOptions options;
+    private final Consumer<String> progress;
+    private final GroupCluster cluster;
+    private final GroupWrites writes;
+    private final int active;
+
+    private GroupsBenchmark(
+            GroupsOptions options, Consumer<String> progress, GroupCluster cluster) {
+        this.options = options;
+        this.progress = progress;
+        this.cluster = cluster;
+        this.writes = new GroupWrites(cluster, options);
+        this.active = Math.min(options.active, options.groups);
+    }
+
+    /** Runs the benchmark in a temporary folder in {@code parent}. */
+    static GroupsReport run(GroupsOptions options, Path parent, Consumer<String> progress)
+            throws IOException, InterruptedException {
+        Machine machine = Machine.now(progress);
+        try (Closer closer = Closer.create()) {
+            Path folder = TemporaryFolder.create(parent, closer);
+            double syncMicros = DiskProbe.syncMicros(folder);
+            return new GroupsBenchmark(options, progress, new GroupCluster(options, folder, closer))
+                    .run(machine, syncMicros);
+        }
+    }
+
+    private GroupsReport run(Machine machine, double syncMicros)
+            throws IOException, InterruptedException {
+        GroupsReport.Course start = start("starting three nodes");
+        progress.accept("writing once to each group");
+        writes.writeOnce(
+                IntStream.range(0, options.groups).boxed().toList(), cluster.routes()::get);
+        cluster.awaitBalance(System.nanoTime());
+        cluster.awaitSleep();
+        long heapBytes =
+                cluster.running().stream().mapToLong(ChildNode::liveHeapBytes).max().orElseThrow();
+        double idleCores = measureIdleCores();
+        List<GroupsReport.Throughput> loads = measureLoads();
+        Failover failover = killOneNode();
+        GroupsReport.Course rebalance = restartKilledNode();
+        killAllUnderLoad();
+        GroupsReport.Course restart = start("starting all nodes again");
+        progress.accept("looking for the acknowledged writes");
+        GroupWrites.Audit audit = writes.audit();
+        return new GroupsReport(
+                machine,
+                syncMicros,
+                options,
+                start.lastLeading().stream().mapToInt(Integer::intValue).sum(),
+                cluster.threadsMax(),
+                idleCores,
+                heapBytes,
+                audit.acknowledged(),
+                audit.lost(),
+                audit.repeated(),
+                loads,
+                failover.askedWriteSeconds,
+                start,
+                failover.course,
+                rebalance,
+                restart);
+    }
+
+    private GroupsReport.Course start(String what) throws IOException, InterruptedException {
+        progress.accept(what);
+        long begin = System.nanoTime();
+        cluster.start();
+        return cluster.awaitLeaders(begin);
+    }
+
+    private double measureIdleCores() throws InterruptedException {
+        progress.accept("watching the idle nodes");
+        // The compiler is still busy with the start.
+        TimeUnit.NANOSECONDS.sleep(options.stretch.toNanos());
+        Map<ChildNode, Long> before = Maps.toMap(cluster.running(), node -> node.jvm().cpuNanos());
+        long begin = System.nanoTime();
+        TimeUnit.NANOSECONDS.sleep(2 * options.stretch.toNanos());
+        double nanos = (double) (System.nanoTime() - begin);
+        return before.entrySet().stream()
+                .mapToDouble(node -> (node.getKey().jvm().cpuNanos() - node.getValue()) / nanos)
+                .max()
+                .orElseThrow();
+    }
+
+    private List<GroupsReport.Throughput> measureLoads() throws InterruptedException {
+        Map<Integer, List<Measurement>> rounds = new TreeMap<>();
+        Stream.of(1, active).forEach(groups -> rounds.put(groups, new ArrayList<>()));
+        progress.accept("warming up");
+        for (int groups : rounds.keySet()) {
+            WarmUp.run(load(groups), WARM_UP_WINDOW, options.warmUpMax);
+        }
+        for (int round = 1; round <= options.rounds; round++) {
+            progress.accept("round " + round + " of " + options.rounds);
+            for (Map.Entry<Integer, List<Measurement>> each : rounds.entrySet()) {
+                each.getValue()
+                        .add(
+                                Measurement.take(
+                                        load(each.getKey()),
+                                        options.stretch,
+                                        Measurement.StopRule.NEVER));
+            }
+        }
+        return rounds.entrySet().stream()
+                .map(each -> GroupsReport.Throughput.of(each.getKey(), each.getValue()))
+                .toList();
+    }
+
+    private Load load(int groups) {
+        return Load.closed(writes.toFirst(groups), options.outstanding);
+    }
+
+    /**
+     * Kills the node that leads the most groups, and asks some of them for a write at the other
+     * nodes.
+     */
+    private Failover killOneNode() throws InterruptedException {
+        cluster.awaitBalance(System.nanoTime());
+        cluster.awaitSleep();
+        ChildNode victim =
+                Collections.max(
+                        cluster.running(),
+                        Comparator.comparingLong(node -> node.ledGroups().count()));
+        List<Integer> led = new ArrayList<>(victim.ledGroups().boxed().toList());
+        Collections.shuffle(led, new Random(1));
+        progress.accept("killing a node that leads " + led.size() + " of the groups");
+        long begin = System.nanoTime();
+        victim.jvm().kill();
+        List<ChildNode> others = cluster.running();
+        CompletableFuture<Double> asked =
+                CompletableFuture.supplyAsync(
+                        () -> {
+                            writes.writeOnce(
+                                    led.subList(0, Math.min(ASKED, led.size())),
+                                    group -> others.get(group % others.size()));
+                            return (System.nanoTime() - begin) / 1e9;
+                        },
+                        task -> Threads.start("bench-asked", task));
+        GroupsReport.Course course = cluster.awaitLeaders(begin);
+        return new Failover(asked.join(), course);
+    }
+
+    private GroupsReport.Course restartKilledNode() throws IOException, InterruptedException {
+        progress.accept("starting that node again");
+        long begin = System.nanoTime();
+        cluster.start();
+        return cluster.awaitBalance(begin);
+    }
+
+    private void killAllUnderLoad() throws InterruptedException {
+        progress.accept("killing all nodes under load");
+        try (Load load = load(active)) {
+            TimeUnit.NANOSECONDS.sleep(CRASH_LOAD.toNanos());
+            cluster.running().forEach(node -> node.jvm().kill());
+            load.stop();
+        }
+    }
+}
