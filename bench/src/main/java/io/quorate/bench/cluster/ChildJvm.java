@@ -51,6 +51,17 @@ public final class ChildJvm {
         closer.register(this::kill);
     }
 
+    /**
+     * The JVM options that the {@code quorate} script gives to nodes and passes in a property;
+     * without the script, the fallback.
+     */
+    public static List<String> nodeOptions(List<String> fallback) {
+        String serving = System.getProperty("quorate.serving", "");
+        return serving.isEmpty()
+                ? fallback
+                : List.of(("-XX:-UseParallelGC " + serving).split(" +"));
+    }
+
     /** In a child: blocks until standard input ends, which it does when the parent exits. */
     public static void awaitParentExit() throws IOException {
         System.in.transferTo(OutputStream.nullOutputStream());

@@ -57,7 +57,7 @@ public final class ServerCluster {
                     new ChildJvm(
                             "node " + id,
                             ServerMain.class,
-                            jvmOptions(),
+                            ChildJvm.nodeOptions(List.of("-Xms64m", "-Xmx512m")),
                             List.of(configFile.toString(), id.toString()),
                             folder.resolve("node-" + id + ".log"),
                             closer);
@@ -70,17 +70,6 @@ public final class ServerCluster {
         }
         this.cluster = new Cluster<>(parts.engine() + "/" + parts.transport(), nodes, WAIT_TIMEOUT);
         this.client = connect(clientConfig(KvProtocol.DEFAULT, CALL_TIMEOUT));
-    }
-
-    /**
-     * The JVM options that the {@code quorate} script gives to servers; it passes them in a
-     * property.
-     */
-    private static List<String> jvmOptions() {
-        String serving = System.getProperty("quorate.serving", "");
-        return serving.isEmpty()
-                ? List.of("-Xms64m", "-Xmx512m")
-                : List.of(("-XX:-UseParallelGC " + serving).split(" +"));
     }
 
     public Cluster<ServerNode> cluster() {

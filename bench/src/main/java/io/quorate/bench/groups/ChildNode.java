@@ -42,7 +42,7 @@ final class ChildNode {
                 new ChildJvm(
                         "node " + id,
                         NodeMain.class,
-                        ChildJvm.SHARED_MEMORY,
+                        ChildJvm.nodeOptions(ChildJvm.SHARED_MEMORY),
                         arguments,
                         folder.resolve("node-" + id + ".log"),
                         closer);

@@ -30,7 +30,7 @@ public interface GroupHost extends EngineHost {
      */
     boolean attach(int generation, HostedReplica replica);
 
-    /** Called on the loop lane when a replica has woken. */
+    /** Called on the loop lane when a replica has woken or stopped. */
     void onAwake();
 
     /**

@@ -356,6 +356,7 @@ final class GroupSleep<M> implements Sleep, HostedReplica {
     @Override
     public void onStopped() {
         asleep = Optional.empty();
+        host.onAwake();
         releaseFollowers();
     }
 

@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
 public final class GroupNode implements ReplicaRuntime.Node {
     private static final Logger LOG = LoggerFactory.getLogger(GroupNode.class);
 
-    private final NodeParts node;
+    private final SharedParts node;
     private final GroupSettings settings;
     private final NodeLoop loop;
     private final NodeRepair repair;
@@ -62,7 +62,7 @@ public final class GroupNode implements ReplicaRuntime.Node {
             Transport transport) {
         Lanes control = environment.lanes().ownLanes("heartbeats");
         this.node =
-                new NodeParts(
+                new SharedParts(
                         plan,
                         environment,
                         storage,
@@ -70,6 +70,7 @@ public final class GroupNode implements ReplicaRuntime.Node {
                         transport,
                         new PeerNodes(plan.self().id(), plan.nodes(), transport, control::nanoTime),
                         new NodeBudget(plan.nodeLimits().requestBytesMax()),
+                        new GroupChanges(),
                         control);
         this.settings = new GroupSettings(environment.engines(), plan.engineSettings());
         this.loop =
@@ -168,21 +169,21 @@ public final class GroupNode implements ReplicaRuntime.Node {
 
     private HostedGroup start(int number, StateMachine state) {
         HostedGroup group =
-                new HostedGroup(
-                        node.catalog().get(number),
-                        state,
-                        settings,
-                        node,
-                        closed -> open.remove(number, closed));
+                new HostedGroup(node.catalog().get(number), state, settings, node, this::onClosed);
         group.start();
         open.put(number, group);
-        loop.onGroupOpened();
+        node.changes().mark(number);
         ConsensusError why = failure;
         if (why != null) {
             group.fail(why);
             throw why.asException();
         }
         return group;
+    }
+
+    private void onClosed(HostedGroup group) {
+        open.remove(group.number(), group);
+        node.changes().mark(group.number());
     }
 
     @Override

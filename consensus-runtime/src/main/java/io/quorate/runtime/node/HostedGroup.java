@@ -31,6 +31,7 @@ final class HostedGroup implements ReplicaRuntime.Group {
     private final SwitchableEngine engine;
     private final Consumer<HostedGroup> onClosed;
     private final AtomicBoolean isClosed = new AtomicBoolean();
+    private volatile boolean hasMessage;
 
     /** Created for the first listener that may block. Guarded by this. */
     private @Nullable Lanes deliveries;
@@ -40,7 +41,7 @@ final class HostedGroup implements ReplicaRuntime.Group {
             StoredReplica stored,
             StateMachine state,
             GroupSettings settings,
-            NodeParts node,
+            SharedParts node,
             Consumer<HostedGroup> onClosed) {
         this.number = stored.group();
         this.founding = stored.founding();
@@ -141,6 +142,15 @@ final class HostedGroup implements ReplicaRuntime.Group {
         return false;
     }
 
+    /** Whether a peer's engine has sent a message since {@link #forgetMessages}. */
+    boolean hasMessage() {
+        return hasMessage;
+    }
+
+    void forgetMessages() {
+        hasMessage = false;
+    }
+
     boolean isClosed() {
         return isClosed.get();
     }
@@ -179,7 +189,10 @@ final class HostedGroup implements ReplicaRuntime.Group {
 
         @Override
         public void onEngineMessage() {
-            host.onAwake();
+            if (!hasMessage) {
+                hasMessage = true;
+            }
+            host.runParked();
         }
 
         /** The leader may be gone, which a sleeping replica would not notice in time. */

@@ -5,12 +5,13 @@ import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.runtime.host.HostedReplica;
 import java.util.ArrayDeque;
-import java.util.Collection;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -23,10 +24,6 @@ import java.util.stream.Stream;
  * node's loop lane.
  */
 final class LeaderBalancer {
-    private static final int TRANSFERS_MAX = 64;
-
-    /** The groups are counted once in so many ticks. */
-    private static final int COUNT_TICKS = 3;
 
     /** A group whose transfer has failed keeps its leader for this many silence timeouts. */
     private static final int RETRY_TIMEOUTS = 30;
@@ -36,51 +33,74 @@ final class LeaderBalancer {
 
     private record Transfer(HostedGroup group, NodeId target) {}
 
-    private final NodeParts node;
+    private final SharedParts node;
+    private final Map<Integer, HostedGroup> groups;
+    private final GroupChanges.Watch watch;
+    private final WakeWindow window;
     private final BooleanSupplier isOn;
     private final ArrayDeque<Transfer> planned = new ArrayDeque<>();
     private final Map<HostedGroup, Long> failedNanos = new IdentityHashMap<>();
     private int inFlight;
-    private int leading;
-    private long ticks;
+
+    /** The numbers of the groups that this node leads. */
+    private final BitSet led = new BitSet();
 
     /** When the last round ended. The next one waits until all nodes have counted again. */
     private long roundNanos;
 
-    LeaderBalancer(NodeParts node, BooleanSupplier isOn) {
+    LeaderBalancer(
+            SharedParts node,
+            Map<Integer, HostedGroup> groups,
+            WakeWindow window,
+            BooleanSupplier isOn) {
+        this.groups = groups;
+        this.watch = node.changes().watch();
         this.node = node;
+        this.window = window;
         this.isOn = isOn;
         this.roundNanos = node.control().nanoTime();
     }
 
     /** See {@link NodeMessage.Heartbeat#leading}. */
     int leading() {
-        return isOn.getAsBoolean() ? leading : -1;
+        return isOn.getAsBoolean() ? led.cardinality() : -1;
     }
 
     /**
      * @param isElecting whether this node has elections to run, which change the counts
      */
-    void onTick(Collection<HostedGroup> groups, boolean isElecting, long nowNanos) {
+    void onTick(boolean isElecting, long nowNanos) {
         if (!isOn.getAsBoolean()) {
             return;
         }
         if (isElecting || inFlight > 0 || !planned.isEmpty()) {
             roundNanos = nowNanos;
         }
-        if (ticks++ % COUNT_TICKS == 0) {
-            List<HostedGroup> led =
-                    groups.stream().filter(group -> group.engine().status().leading()).toList();
-            leading = led.size();
-            if (nowNanos - roundNanos >= node.timeoutNanos()) {
-                roundNanos = nowNanos;
-                plan(led, nowNanos);
-            }
+        watch.visit(this::count);
+        if (nowNanos - roundNanos >= node.timeoutNanos()) {
+            roundNanos = nowNanos;
+            plan(nowNanos);
         }
-        startTransfers();
+        startTransfers(nowNanos);
     }
 
-    private void plan(List<HostedGroup> led, long nowNanos) {
+    /**
+     * Records whether this node leads a group, and returns whether that may change without a
+     * wake-up.
+     */
+    private boolean count(int number) {
+        HostedGroup group = groups.get(number);
+        boolean isAwake = group != null && !group.isAsleep();
+        led.set(number, group != null && group.engine().status().leading());
+        return isAwake;
+    }
+
+    private Stream<HostedGroup> ledGroups() {
+        return led.stream().mapToObj(groups::get).filter(Objects::nonNull);
+    }
+
+    private void plan(long nowNanos) {
+        int leading = led.cardinality();
         failedNanos.values().removeIf(at -> nowNanos - at > RETRY_TIMEOUTS * node.timeoutNanos());
         List<PeerNode> peers =
                 node.peers().all().stream()
@@ -99,7 +119,7 @@ final class LeaderBalancer {
             }
             int share = Math.max(1, (leading - peer.leading()) / (peers.size() + 1));
             // A transfer pauses the writes of a group, so those that sleep go first.
-            Stream.concat(led.stream().filter(HostedGroup::isAsleep), led.stream())
+            Stream.concat(ledGroups().filter(HostedGroup::isAsleep), ledGroups())
                     .filter(
                             group ->
                                     !failedNanos.containsKey(group)
@@ -132,12 +152,13 @@ final class LeaderBalancer {
                                         && each.matched() >= status.decided() - LAG_MAX);
     }
 
-    private void startTransfers() {
-        while (inFlight < TRANSFERS_MAX && !planned.isEmpty()) {
+    private void startTransfers(long nowNanos) {
+        while (window.hasRoom() && !planned.isEmpty()) {
             Transfer next = planned.remove();
             PeerNode peer = node.peers().get(next.target);
             if (peer != null && peer.isAlive() && canTakeOver(peer, next.group)) {
                 inFlight++;
+                window.add(next.group, nowNanos);
                 next.group
                         .engine()
                         .transferLeadership(next.target)
@@ -149,7 +170,6 @@ final class LeaderBalancer {
         }
     }
 
-    /** The next transfers wait for a tick, so that few groups are awake at a time. */
     private void onEnded(HostedGroup group, boolean hasSucceeded) {
         inFlight--;
         if (!hasSucceeded) {

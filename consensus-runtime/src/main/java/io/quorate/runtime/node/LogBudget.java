@@ -5,15 +5,16 @@ import io.quorate.api.EngineStatus;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.host.HostedReplica;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the records of all groups within {@link NodeLimits#logBytesMax}: beyond it, the groups with
@@ -27,37 +28,54 @@ final class LogBudget {
 
     private record Weighed(HostedGroup group, long bytes) {}
 
-    private final NodeParts node;
+    private final SharedParts node;
+    private final IntFunction<@Nullable HostedGroup> groups;
+    private final GroupChanges.Watch watch;
 
     private final Set<HostedGroup> compacting = Collections.newSetFromMap(new IdentityHashMap<>());
 
     /** The position at which each group was last compacted. */
     private final Map<HostedGroup, Long> compactedAt = new IdentityHashMap<>();
 
-    private long checkedBatches = -1;
+    /** The last known weight of each open group, by its number, and their sum. */
+    private final Map<Integer, Weighed> weights = new TreeMap<>();
 
-    LogBudget(NodeParts node) {
+    private long totalBytes;
+
+    LogBudget(SharedParts node, IntFunction<@Nullable HostedGroup> groups) {
         this.node = node;
+        this.groups = groups;
+        this.watch = node.changes().watch();
     }
 
-    void check(Collection<HostedGroup> groups) {
-        long batches = node.storage().batches();
-        if (batches == checkedBatches) {
-            return;
-        }
-        checkedBatches = batches;
+    void check() {
         compacting.removeIf(HostedGroup::isClosed);
+        long before = totalBytes;
+        watch.visit(this::update);
+        if (totalBytes != before && totalBytes > node.plan().nodeLimits().logBytesMax()) {
+            compactLargest();
+        }
+    }
+
+    /** Weighs a group again, and returns whether it may grow without a wake-up. */
+    private boolean update(int number) {
+        HostedGroup group = groups.apply(number);
+        boolean isAwake = group != null && !group.isAsleep();
+        Weighed now = group == null ? null : new Weighed(group, weigh(group));
+        Weighed before = now == null ? weights.remove(number) : weights.put(number, now);
+        totalBytes += (now == null ? 0 : now.bytes) - (before == null ? 0 : before.bytes);
+        return isAwake;
+    }
+
+    private void compactLargest() {
         compactedAt.keySet().removeIf(HostedGroup::isClosed);
-        List<Weighed> all = new ArrayList<>();
-        groups.stream()
-                .filter(group -> !compacting.contains(group))
-                .forEach(group -> all.add(new Weighed(group, weigh(group))));
+        List<Weighed> all =
+                weights.values().stream()
+                        .filter(each -> !compacting.contains(each.group))
+                        .sorted(Comparator.comparingLong(Weighed::bytes).reversed())
+                        .toList();
         long bytesMax = node.plan().nodeLimits().logBytesMax();
         long total = all.stream().mapToLong(Weighed::bytes).sum();
-        if (total <= bytesMax) {
-            return;
-        }
-        all.sort(Comparator.comparingLong(Weighed::bytes).reversed());
         for (Weighed next : all) {
             if (total > bytesMax - bytesMax / 4 && isWorthCompacting(next)) {
                 total -= next.bytes;
@@ -106,6 +124,7 @@ final class LogBudget {
                                         .loop(
                                                 () -> {
                                                     compacting.remove(group);
+                                                    watch.mark(group.number());
                                                     if (failure == null) {
                                                         compactedAt.put(group, applied);
                                                     }

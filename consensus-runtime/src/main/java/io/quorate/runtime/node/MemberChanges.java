@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * that. Used on the node's loop lane.
  */
 final class MemberChanges {
-    private final NodeParts node;
+    private final SharedParts node;
     private final IntFunction<@Nullable HostedGroup> groups;
     private final BiConsumer<NodeId, NodeMessage> respond;
 
@@ -37,7 +37,7 @@ final class MemberChanges {
      * @param respond may be called on any thread
      */
     MemberChanges(
-            NodeParts node,
+            SharedParts node,
             IntFunction<@Nullable HostedGroup> groups,
             BiConsumer<NodeId, NodeMessage> respond) {
         this.node = node;

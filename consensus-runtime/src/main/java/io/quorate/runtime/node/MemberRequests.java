@@ -22,11 +22,11 @@ final class MemberRequests {
             NodeMessage message,
             CompletableFuture<NodeMessage.Granted> outcome) {}
 
-    private final NodeParts node;
+    private final SharedParts node;
     private final MemberChanges changes;
     private final Map<Long, Request> requests = new TreeMap<>();
 
-    MemberRequests(NodeParts node, IntFunction<@Nullable HostedGroup> groups) {
+    MemberRequests(SharedParts node, IntFunction<@Nullable HostedGroup> groups) {
         this.node = node;
         this.changes = new MemberChanges(node, groups, this::deliver);
     }

@@ -28,15 +28,16 @@ final class NodeLoop {
 
     private static final int BUDGET_TICKS = 5;
 
-    private final NodeParts node;
+    private final SharedParts node;
     private final Map<Integer, HostedGroup> groups;
     private final NodeHandshake handshake;
+    private final WakeWindow window = new WakeWindow();
     private final WakeScheduler wakes;
     private final LeaderBalancer balancer;
     private final LogBudget logBudget;
     private final MemberRequests memberRequests;
     private final long boot;
-    private volatile boolean hasNewGroups;
+
     private volatile boolean isStopped;
     private long ticks;
 
@@ -44,7 +45,7 @@ final class NodeLoop {
      * @param groups the open groups, which other threads change
      */
     NodeLoop(
-            NodeParts node,
+            SharedParts node,
             Map<Integer, HostedGroup> groups,
             BooleanSupplier balances,
             Consumer<ConsensusError> onFailure) {
@@ -71,9 +72,9 @@ final class NodeLoop {
                                 0),
                         node.control(),
                         onFailure);
-        this.wakes = new WakeScheduler(node);
-        this.balancer = new LeaderBalancer(node, balances);
-        this.logBudget = new LogBudget(node);
+        this.wakes = new WakeScheduler(node, groups, window);
+        this.balancer = new LeaderBalancer(node, groups, window, balances);
+        this.logBudget = new LogBudget(node, groups::get);
         this.memberRequests = new MemberRequests(node, groups::get);
     }
 
@@ -128,11 +129,6 @@ final class NodeLoop {
         }
     }
 
-    /** Called on any thread when a group has been opened. */
-    void onGroupOpened() {
-        hasNewGroups = true;
-    }
-
     /** See {@link MemberRequests#send}. May be called on any thread. */
     CompletableFuture<NodeMessage.Granted> askLeader(
             List<Member> members, LongFunction<NodeMessage> request) {
@@ -165,7 +161,6 @@ final class NodeLoop {
             HostedGroup group = groups.get(number);
             if (group != null) {
                 group.host().onReleased(peer.id(), now);
-                wakes.onGroupChanged();
             }
         }
     }
@@ -178,14 +173,12 @@ final class NodeLoop {
         long now = node.control().nanoTime();
         greetPeers(now);
         memberRequests.onTick();
-        if (hasNewGroups) {
-            hasNewGroups = false;
-            wakes.onGroupChanged();
-        }
-        wakes.onTick(groups.values(), now);
-        balancer.onTick(groups.values(), wakes.isBusy(), now);
+
+        window.onTick();
+        wakes.onTick(now);
+        balancer.onTick(wakes.isBusy(), now);
         if (ticks++ % BUDGET_TICKS == 0) {
-            logBudget.check(groups.values());
+            logBudget.check();
         }
     }
 

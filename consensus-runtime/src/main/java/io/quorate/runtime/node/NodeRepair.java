@@ -33,13 +33,13 @@ public final class NodeRepair {
 
     private static final Duration SCRUB_TICK = Duration.ofSeconds(2);
 
-    private final NodeParts node;
+    private final SharedParts node;
     private final CatalogLogs logs;
     private final IntFunction<@Nullable HostedGroup> groups;
     private final Scrubber scrubber;
 
     NodeRepair(
-            NodeParts node,
+            SharedParts node,
             IntFunction<@Nullable HostedGroup> groups,
             Consumer<ConsensusError> onFailure) {
         this.node = node;

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SharedHost implements GroupHost {
     private final int group;
-    private final NodeParts node;
+    private final SharedParts node;
     private final Admission admission;
     private final AtomicReference<@Nullable Runnable> parked = new AtomicReference<>();
 
@@ -30,7 +30,7 @@ final class SharedHost implements GroupHost {
 
     private volatile @Nullable Release release;
 
-    SharedHost(int group, NodeParts node, Admission admission) {
+    SharedHost(int group, SharedParts node, Admission admission) {
         this.group = group;
         this.node = node;
         this.admission = admission;
@@ -53,6 +53,7 @@ final class SharedHost implements GroupHost {
      */
     void onReleased(NodeId leader, long nowNanos) {
         release = new Release(leader, nowNanos);
+        node.changes().mark(group);
     }
 
     @Override
@@ -76,12 +77,19 @@ final class SharedHost implements GroupHost {
         if (isFirst || number > generation) {
             generation = number;
             replica = started;
+            node.changes().mark(group);
         }
         return isFirst;
     }
 
     @Override
     public void onAwake() {
+        node.changes().mark(group);
+        runParked();
+    }
+
+    /** Runs the task that waits for a wake-up or a message, if there is one. */
+    void runParked() {
         Runnable task = parked.get() == null ? null : parked.getAndSet(null);
         if (task != null) {
             task.run();
@@ -92,7 +100,7 @@ final class SharedHost implements GroupHost {
     public void whenAwake(Runnable task) {
         parked.set(task);
         if (asleep().isEmpty()) {
-            onAwake();
+            runParked();
         }
     }
 

@@ -4,8 +4,9 @@ import io.quorate.api.NodeId;
 import io.quorate.api.QuorumRule;
 import io.quorate.runtime.host.HostedReplica;
 import io.quorate.runtime.host.HostedReplica.Asleep;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -16,16 +17,21 @@ import java.util.function.BiPredicate;
 
 /**
  * Wakes the sleeping groups that need it although nobody asks them: those without a leader, those
- * whose leader's node is gone, and leaders with a follower that may be behind. Only a few are woken
- * at a time, so a start or a crash causes no storm of elections. Used on the node's loop lane.
+ * whose leader's node is gone, and leaders with a follower that may be behind. They wait for room
+ * in the {@link WakeWindow}, so a start or a crash causes no storm of elections. Used on the node's
+ * loop lane.
  */
 final class WakeScheduler {
 
-    /** The most groups that were woken here, and are not asleep again. */
-    private static final int WAKING_MAX = 192;
+    /**
+     * A visit that finds nothing due is followed by a pause of one tick for each so many groups.
+     */
+    private static final int VISITS_PER_TICK = 1_000;
 
-    /** While nothing has changed, the groups are visited only once in so many ticks. */
-    private static final int CALM_TICKS = 5;
+    /**
+     * The groups are visited again after this many wake-ups, since more urgent ones may have come.
+     */
+    private static final int DUE_MAX = 512;
 
     private static final int DOUBLINGS_MAX = 5;
 
@@ -48,21 +54,26 @@ final class WakeScheduler {
         private int attempts;
     }
 
-    private final NodeParts node;
+    private final SharedParts node;
     private final Map<HostedGroup, Trouble> troubles = new IdentityHashMap<>();
-    private final List<HostedGroup> waking = new ArrayList<>();
+    private final Map<Integer, HostedGroup> groups;
+    private final GroupChanges.Watch watch;
+    private final WakeWindow window;
+
+    /** The groups that needed a wake-up when all were last visited; the most urgent first. */
+    private final ArrayDeque<HostedGroup> due = new ArrayDeque<>();
 
     /** When a peer last came, went or restarted. */
     private long changedNanos;
 
     private boolean haveLeadersLostPeers;
-    private int calmTicksLeft;
+    private int pauseTicks;
 
-    /** Whether to visit the groups twice, since a new one waits for half a tick. */
-    private boolean haveGroupsChanged;
-
-    WakeScheduler(NodeParts node) {
+    WakeScheduler(SharedParts node, Map<Integer, HostedGroup> groups, WakeWindow window) {
+        this.groups = groups;
+        this.watch = node.changes().watch();
         this.node = node;
+        this.window = window;
         this.changedNanos = node.control().nanoTime();
     }
 
@@ -70,62 +81,60 @@ final class WakeScheduler {
     void onPeersChanged(long nowNanos) {
         changedNanos = nowNanos;
         haveLeadersLostPeers = true;
-        calmTicksLeft = 0;
+        groups.keySet().forEach(watch::mark);
+        due.clear();
+        pauseTicks = 0;
     }
 
-    /** Called when a group may need a wake-up. */
-    void onGroupChanged() {
-        calmTicksLeft = 0;
-        haveGroupsChanged = true;
-    }
-
-    /** Whether elections are waiting their turn. */
+    /** Whether groups are waiting their turn. */
     boolean isBusy() {
-        return waking.size() >= WAKING_MAX / 2;
+        return !due.isEmpty();
     }
 
-    void onTick(Collection<HostedGroup> groups, long nowNanos) {
-        waking.removeIf(group -> hasSettled(group, nowNanos));
-        if (calmTicksLeft-- > 0) {
-            return;
+    void onTick(long nowNanos) {
+        if (due.isEmpty() && window.hasRoom() && pauseTicks-- <= 0) {
+            visit(nowNanos);
         }
+        while (window.hasRoom() && !due.isEmpty()) {
+            HostedGroup group = due.remove();
+            if (!group.isClosed() && needOf(group, nowNanos).compareTo(Need.AFTER_OTHERS) >= 0) {
+                wake(group, nowNanos);
+            }
+        }
+    }
+
+    private void visit(long nowNanos) {
         troubles.keySet().removeIf(HostedGroup::isClosed);
         List<HostedGroup> urgent = new ArrayList<>();
         List<HostedGroup> others = new ArrayList<>();
-        for (HostedGroup group : groups) {
-            switch (needOf(group, nowNanos)) {
-                case NOW -> urgent.add(group);
-                case AFTER_OTHERS -> others.add(group);
-                case NONE, WAITING -> {}
-            }
-        }
+        List<HostedGroup> waiting = new ArrayList<>();
+        watch.visit(
+                number -> {
+                    HostedGroup group = groups.get(number);
+                    return group != null
+                            && switch (needOf(group, nowNanos)) {
+                                case NOW -> urgent.add(group);
+                                case AFTER_OTHERS -> others.add(group);
+                                case WAITING -> waiting.add(group);
+                                case NONE -> false;
+                            };
+                });
+        // Another node takes these from the front.
+        Collections.reverse(others);
         urgent.addAll(others);
-        int free = WAKING_MAX - waking.size();
-        haveLeadersLostPeers &= urgent.size() > free;
-        calmTicksLeft = urgent.isEmpty() && !haveGroupsChanged ? CALM_TICKS - 1 : 0;
-        haveGroupsChanged = false;
         urgent.stream()
                 .sorted(Comparator.comparingInt(group -> troubleOf(group, nowNanos).attempts))
-                .limit(free)
-                .forEach(group -> wake(group, nowNanos));
-    }
-
-    private boolean hasSettled(HostedGroup group, long nowNanos) {
-        Trouble trouble = troubles.get(group);
-        return trouble == null
-                || group.isClosed()
-                || nowNanos - trouble.wokenNanos > 2 * node.timeoutNanos()
-                || group.host()
-                        .asleep()
-                        .filter(state -> state.sinceNanos() - trouble.wokenNanos > 0)
-                        .isPresent();
+                .limit(DUE_MAX)
+                .forEach(due::add);
+        haveLeadersLostPeers &= !due.isEmpty();
+        pauseTicks = due.isEmpty() ? waiting.size() / VISITS_PER_TICK : 0;
     }
 
     private void wake(HostedGroup group, long nowNanos) {
         Trouble trouble = troubleOf(group, nowNanos);
         trouble.wokenNanos = nowNanos;
         trouble.attempts++;
-        waking.add(group);
+        window.add(group, nowNanos);
         group.host().replica().ifPresent(HostedReplica::wakeToElect);
     }
 

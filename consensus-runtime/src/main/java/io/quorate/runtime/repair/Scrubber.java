@@ -330,10 +330,13 @@ public final class Scrubber implements AutoCloseable {
     }
 
     private void replaceDamagedSnapshot() {
+        // Listing the logs of many groups takes long.
         List<Integer> damaged =
-                holdings.formats().keySet().stream()
-                        .filter(log -> holdings.snapshots(log).isDamaged())
-                        .toList();
+                storage.hasDamagedSnapshot()
+                        ? holdings.formats().keySet().stream()
+                                .filter(log -> holdings.snapshots(log).isDamaged())
+                                .toList()
+                        : List.of();
         if (!damaged.isEmpty()) {
             if (damagedTicks == 0) {
                 LOG.warn("the snapshot is damaged or missing, so another one is taken");

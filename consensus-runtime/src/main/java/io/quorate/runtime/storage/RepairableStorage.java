@@ -106,6 +106,11 @@ public final class RepairableStorage implements Holdings {
         return snapshotScrub.step() + logScrub.step();
     }
 
+    /** Whether the snapshot of any log is known to be damaged. */
+    public boolean hasDamagedSnapshot() {
+        return storage.snapshotStores().stream().anyMatch(SnapshotStore::isDamaged);
+    }
+
     @Override
     public SortedMap<Integer, LogFormat> formats() {
         return redundancy.formats();

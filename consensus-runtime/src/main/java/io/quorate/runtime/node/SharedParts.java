@@ -16,7 +16,7 @@ import io.quorate.runtime.support.Fields;
  *
  * @param control the lanes of the node's own work
  */
-record NodeParts(
+record SharedParts(
         ReplicaRuntime.NodePlan plan,
         NodeEnvironment environment,
         SharedStorage storage,
@@ -24,6 +24,7 @@ record NodeParts(
         Transport transport,
         PeerNodes peers,
         NodeBudget budget,
+        GroupChanges changes,
         Lanes control) {
 
     NodeId self() {

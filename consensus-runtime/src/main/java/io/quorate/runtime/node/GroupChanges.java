@@ -1,0 +1,49 @@
+package io.quorate.runtime.node;
+
+import java.util.BitSet;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.IntPredicate;
+
+/**
+ * Tells the node's periodic tasks which groups may have changed, so that they need not visit those
+ * that sleep. Thread-safe.
+ */
+final class GroupChanges {
+    private final List<Watch> watches = new CopyOnWriteArrayList<>();
+
+    Watch watch() {
+        Watch watch = new Watch();
+        watches.add(watch);
+        return watch;
+    }
+
+    /** Call it after a group has opened, woken, stopped or closed. */
+    void mark(int group) {
+        watches.forEach(watch -> watch.mark(group));
+    }
+
+    /** The groups that one task has yet to visit. */
+    static final class Watch {
+        private BitSet marked = new BitSet();
+
+        private Watch() {}
+
+        synchronized void mark(int group) {
+            marked.set(group);
+        }
+
+        private synchronized BitSet take() {
+            BitSet taken = marked;
+            marked = new BitSet();
+            return taken;
+        }
+
+        /**
+         * Visits the marked groups in order. Those for which the visitor returns true stay marked.
+         */
+        void visit(IntPredicate visitor) {
+            take().stream().filter(visitor).forEach(this::mark);
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package io.quorate.runtime.node;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Limits how many groups the node has woken for its own purposes. Too many at once would delay each
+ * other's messages until their elections time out. Like a congestion window, the limit grows with
+ * each prompt response, and is halved after a late one. Used on the node's loop lane.
+ */
+final class WakeWindow {
+    private static final int SIZE_MIN = 16;
+    private static final int SIZE_MAX = 256;
+
+    /** A first response that takes more ticks than this is late. */
+    private static final int PROMPT_TICKS = 2;
+
+    /** A group that has a leader and stays awake for longer is in use. */
+    private static final int LED_TICKS_MAX = 2 * PeerNode.SILENT_TICKS;
+
+    private static final int LEADERLESS_TICKS_MAX = 10 * PeerNode.SILENT_TICKS;
+
+    private static final class Woken {
+        private final HostedGroup group;
+        private final long atNanos;
+        private int ticks;
+        private boolean isRated;
+
+        Woken(HostedGroup group, long atNanos) {
+            this.group = group;
+            this.atNanos = atNanos;
+        }
+    }
+
+    private final List<Woken> woken = new ArrayList<>();
+    private int size = SIZE_MIN;
+    private long ticksSinceHalved;
+
+    boolean hasRoom() {
+        return woken.size() < size;
+    }
+
+    /** Counts a group that is about to be woken, until it sleeps again. */
+    void add(HostedGroup group, long nowNanos) {
+        group.forgetMessages();
+        woken.add(new Woken(group, nowNanos));
+    }
+
+    void onTick() {
+        ticksSinceHalved++;
+        woken.forEach(this::rate);
+        woken.removeIf(WakeWindow::hasSettled);
+        if (woken.isEmpty()) {
+            // The next peer to come back may be much slower, while its JVM is cold.
+            size = Math.max(SIZE_MIN, size / 2);
+        }
+    }
+
+    private void rate(Woken each) {
+        each.ticks++;
+        if (each.isRated) {
+            return;
+        }
+        if (each.group.hasMessage() || each.group.engine().status().peers().isEmpty()) {
+            each.isRated = true;
+            size = Math.min(SIZE_MAX, size + 1);
+        } else if (each.ticks >= PROMPT_TICKS) {
+            each.isRated = true;
+            // Groups that were woken before the last halving say nothing about the new size.
+            if (each.ticks <= ticksSinceHalved) {
+                size = Math.max(SIZE_MIN, size / 2);
+                ticksSinceHalved = 0;
+            }
+        }
+    }
+
+    private static boolean hasSettled(Woken each) {
+        return each.group.isClosed()
+                || each.group
+                        .host()
+                        .asleep()
+                        .filter(state -> state.sinceNanos() - each.atNanos > 0)
+                        .isPresent()
+                || each.ticks
+                        > (each.group.engine().status().leader().isPresent()
+                                ? LED_TICKS_MAX
+                                : LEADERLESS_TICKS_MAX);
+    }
+}
