@@ -36,6 +36,7 @@ final class GenerationRouter implements EnvelopeListener {
      * router.
      */
     private volatile TreeMap<Integer, Route> listeners = new TreeMap<>();
+    private volatile boolean isPrompt = true;
 
     /**
      * The peers of each generation. Guarded by itself, not by the router's monitor: an engine may
@@ -78,7 +79,7 @@ final class GenerationRouter implements EnvelopeListener {
     /** The result changes only while this router is not registered with the transport. */
     @Override
     public boolean isPrompt() {
-        return arePrompt(listeners.values());
+        return isPrompt;
     }
 
     private static boolean arePrompt(Collection<Route> routes) {
@@ -106,14 +107,13 @@ final class GenerationRouter implements EnvelopeListener {
             throw new IllegalStateException("generation " + generation + " has a listener");
         }
         // Avoid registering again: envelopes would be lost, and the serving engine would retry.
-        boolean stays =
-                !listeners.isEmpty()
-                        && !changed.isEmpty()
-                        && isPrompt() == arePrompt(changed.values());
+        boolean willBePrompt = arePrompt(changed.values());
+boolean stays = !listeners.isEmpty() && !changed.isEmpty() && isPrompt == willBePrompt;
         if (!stays && !listeners.isEmpty()) {
             transport.unlisten(group);
         }
         listeners = changed;
+isPrompt = willBePrompt;
         if (!stays && !changed.isEmpty()) {
             transport.listen(group, this);
         }
