@@ -2,7 +2,10 @@ package io.quorate.api;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Objects;
@@ -20,6 +23,9 @@ public final class Bytes implements Comparable<Bytes> {
     public static final Bytes EMPTY = new Bytes(new byte[0], 0, 0);
 
     private static final char[] HEX = "0123456789abcdef".toCharArray();
+
+    private static final VarHandle LONGS =
+            MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
     private final byte[] array;
     private final int offset;
@@ -79,6 +85,16 @@ public final class Bytes implements Comparable<Bytes> {
      */
     public byte get(int index) {
         return array[offset + Objects.checkIndex(index, size)];
+    }
+
+    /**
+     * The eight bytes from {@code index} on, as a big-endian number.
+     *
+     * @throws IndexOutOfBoundsException if there are fewer
+     */
+    public long getLong(int index) {
+        return (long)
+                LONGS.get(array, offset + Objects.checkFromIndexSize(index, Long.BYTES, size));
     }
 
     /**

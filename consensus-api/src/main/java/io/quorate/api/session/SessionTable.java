@@ -96,6 +96,12 @@ public final class SessionTable {
                             .thenComparingLong(Session::id));
     private long nowMillis;
 
+    /** The session that {@link #find} returned last, since commands of one session come in runs. */
+    private @Nullable Session recent;
+
+    /** No session expires before this time has passed. */
+    private long earliestDeadlineMillis;
+
     /**
      * Creates an empty table.
      *
@@ -119,6 +125,7 @@ public final class SessionTable {
     public void reset(long storedMillis) {
         sessions.clear();
         byDeadline.clear();
+        recent = null;
         nowMillis = storedMillis;
     }
 
@@ -139,17 +146,29 @@ public final class SessionTable {
             throw new IllegalStateException("session " + session.id + " is opened twice");
         }
         byDeadline.add(session);
+        earliestDeadlineMillis = Math.min(earliestDeadlineMillis, session.deadlineMillis());
+    }
+
+    private @Nullable Session find(long id) {
+        if (recent == null || recent.id != id) {
+            recent = sessions.get(id);
+        }
+        return recent;
     }
 
     /** Advances the group's time, and removes some of the expired sessions. */
     public void advance(long timeMillis, Changes changes) {
         nowMillis = Math.max(nowMillis, Math.min(timeMillis, TIME_MILLIS_MAX));
-        for (int i = 0; i < EXPIRED_PER_COMMAND && !byDeadline.isEmpty(); i++) {
+        for (int i = 0;
+                i < EXPIRED_PER_COMMAND
+                        && earliestDeadlineMillis < nowMillis
+                        && !byDeadline.isEmpty();
+                i++) {
             Session first = byDeadline.first();
-            if (first.deadlineMillis() >= nowMillis) {
-                return;
+            earliestDeadlineMillis = first.deadlineMillis();
+            if (earliestDeadlineMillis < nowMillis) {
+                end(first.id, changes);
             }
-            end(first.id, changes);
         }
     }
 
@@ -177,6 +196,7 @@ public final class SessionTable {
     public void end(long id, Changes changes) {
         Session session = sessions.remove(id);
         if (session != null) {
+            recent = null;
             byDeadline.remove(session);
             session.forEachOutcome((outcome, sequence) -> changes.deleteOutcome(id, sequence));
             changes.deleteSession(id);
@@ -190,7 +210,7 @@ public final class SessionTable {
      * @return the session; null if it has ended
      */
     public @Nullable Session renew(long id, long acknowledged, Changes changes) {
-        Session session = sessions.get(id);
+        Session session = find(id);
         if (session == null) {
             return null;
         }
@@ -217,7 +237,7 @@ public final class SessionTable {
 
     /** Records the outcome of a command that has run, or a stored outcome. */
     public void addOutcome(long id, long sequence, Bytes outcome) {
-        Session session = sessions.get(id);
+        Session session = find(id);
         if (session == null) {
             throw new IllegalStateException("the store holds an outcome without session " + id);
         }

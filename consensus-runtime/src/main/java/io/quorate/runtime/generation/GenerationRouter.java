@@ -36,6 +36,7 @@ final class GenerationRouter implements EnvelopeListener {
      * router.
      */
     private volatile TreeMap<Integer, Route> listeners = new TreeMap<>();
+
     private volatile boolean isPrompt = true;
 
     /**
@@ -108,12 +109,12 @@ final class GenerationRouter implements EnvelopeListener {
         }
         // Avoid registering again: envelopes would be lost, and the serving engine would retry.
         boolean willBePrompt = arePrompt(changed.values());
-boolean stays = !listeners.isEmpty() && !changed.isEmpty() && isPrompt == willBePrompt;
+        boolean stays = !listeners.isEmpty() && !changed.isEmpty() && isPrompt == willBePrompt;
         if (!stays && !listeners.isEmpty()) {
             transport.unlisten(group);
         }
         listeners = changed;
-isPrompt = willBePrompt;
+        isPrompt = willBePrompt;
         if (!stays && !changed.isEmpty()) {
             transport.listen(group, this);
         }

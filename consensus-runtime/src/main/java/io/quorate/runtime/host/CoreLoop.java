@@ -44,6 +44,8 @@ final class CoreLoop<M> implements Loop<M> {
      */
     private static final int SMALL_BYTES = 16 << 10;
 
+    private static final int HOSTED_TIMERS_PER_ELECTION = 12;
+
     private final EngineContext context;
     private final Lanes lanes;
     private final ProtocolCore<M> core;
@@ -61,6 +63,12 @@ final class CoreLoop<M> implements Loop<M> {
     private final StatusBoard board;
     private final FastForward<M> fastForward;
     private final Sleep sleep;
+
+    /**
+     * The ticks that may always be postponed. With many groups, a timer for each would cost more
+     * than their work.
+     */
+    private final int quietTicksMin;
 
     /** How many items of the current batch have been started. */
     private int begun;
@@ -119,6 +127,8 @@ final class CoreLoop<M> implements Loop<M> {
                         pipeline::applied,
                         snapshots::position,
                         listener);
+        this.quietTicksMin =
+                context.host().isPresent() ? core.electionTicks() / HOSTED_TIMERS_PER_ELECTION : 0;
         this.fastForward = new FastForward<>(core, effects, requests, this);
         this.sleep =
                 GroupSleep.of(
@@ -333,7 +343,7 @@ final class CoreLoop<M> implements Loop<M> {
             sleep.onEffects();
             flush();
             sleep.endBatch();
-            ticks.sleep(quietTicks());
+            ticks.sleep(Math.max(quietTicksMin, quietTicks()));
         }
     }
 

@@ -6,16 +6,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/**
- * The production {@link LaneSource}: one pool of threads for each kind of lane, and one timer. Idle
- * threads exit.
- */
+/** The production {@link LaneSource}: one pool of threads for each kind of lane, and one timer. */
 final class LanePools implements LaneSource {
     private static final int LOOP_THREADS_MAX = 4;
     private static final int BLOCKING_LOOP_THREADS = 3;
@@ -24,7 +19,6 @@ final class LanePools implements LaneSource {
     /** Leaves two threads for received snapshots while the most snapshots are being written. */
     private static final int BACKGROUND_THREADS = NodeBudget.SNAPSHOTS_MAX + 2;
 
-    private static final long IDLE_SECONDS = 30;
     private static final long CLOSE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /**
@@ -34,11 +28,11 @@ final class LanePools implements LaneSource {
     private static final long TIMER_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
     private final String name;
-    private final ThreadPoolExecutor loops;
-    private final ThreadPoolExecutor blockingLoops;
-    private final ThreadPoolExecutor apply;
-    private final ThreadPoolExecutor storage;
-    private final ThreadPoolExecutor background;
+    private final WorkerPool loops;
+    private final WorkerPool blockingLoops;
+    private final WorkerPool apply;
+    private final WorkerPool storage;
+    private final WorkerPool background;
     private final ScheduledThreadPoolExecutor timer;
 
     /** The tasks of each point in time. Guarded by itself. */
@@ -62,18 +56,8 @@ final class LanePools implements LaneSource {
         timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     }
 
-    private ThreadPoolExecutor pool(String kind, int threads) {
-        ThreadPoolExecutor pool =
-                new ThreadPoolExecutor(
-                        threads,
-                        threads,
-                        IDLE_SECONDS,
-                        TimeUnit.SECONDS,
-                        new LinkedBlockingQueue<>(),
-                        DaemonThreads.factory(name + "-" + kind, thread -> {}),
-                        new ThreadPoolExecutor.DiscardPolicy());
-        pool.allowCoreThreadTimeOut(true);
-        return pool;
+    private WorkerPool pool(String kind, int threads) {
+        return new WorkerPool(threads, DaemonThreads.factory(name + "-" + kind, thread -> {}));
     }
 
     @Override
@@ -115,15 +99,14 @@ final class LanePools implements LaneSource {
 
     @Override
     public void close() {
-        List<ExecutorService> all =
-                List.of(timer, loops, blockingLoops, apply, storage, background);
-        all.forEach(ExecutorService::shutdown);
+        timer.shutdown();
+        // The lanes have waited for their tasks, so only a state machine that hangs takes longer.
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
         try {
-            for (ExecutorService pool : all) {
-                // The lanes have waited for their tasks, so only a state machine that hangs takes
-                // longer.
-                pool.awaitTermination(1, TimeUnit.SECONDS);
+            for (WorkerPool pool : List.of(loops, blockingLoops, storage, background, apply)) {
+                pool.close(deadline);
             }
+            timer.awaitTermination(1, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

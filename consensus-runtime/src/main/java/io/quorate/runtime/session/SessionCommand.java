@@ -91,7 +91,7 @@ sealed interface SessionCommand {
 
     /** Whether a command or a result begins with {@link #MARK}. */
     static boolean isMarked(Bytes bytes) {
-        return bytes.size() >= MARK.size() && bytes.get(0) == 0 && bytes.startsWith(MARK);
+        return bytes.size() >= MARK.size() && bytes.getLong(0) == MARK.getLong(0);
     }
 
     /** Writes the mark and the kind, and returns a buffer for the rest of the bytes. */
@@ -108,12 +108,11 @@ sealed interface SessionCommand {
      *     command, because other replicas may apply it
      */
     static SessionCommand decode(Bytes command) {
-        ByteBuffer in = command.asByteBuffer().position(MARK.size());
-        byte kind = in.get();
+        byte kind = command.get(MARK.size());
         return switch (kind) {
             case BLANK -> new Blank();
-            case OPEN -> new Open(in.getLong(), in.getLong());
-            case CALL, KEYED_CALL -> decodeCall(command, in, kind == KEYED_CALL);
+            case OPEN -> new Open(number(command, 0), number(command, 1));
+            case CALL, KEYED_CALL -> decodeCall(command, kind == KEYED_CALL);
             default ->
                     throw new IllegalArgumentException(
                             "a session command of kind "
@@ -122,24 +121,33 @@ sealed interface SessionCommand {
         };
     }
 
-    private static Call decodeCall(Bytes command, ByteBuffer in, boolean hasKey) {
-        long timeMillis = in.getLong();
-        long session = in.getLong();
-        long sequence = in.getLong();
-        long acknowledged = sequence - in.getShort();
-        Key key = hasKey ? new Key(in.getLong(), in.getInt(), readName(in)) : null;
+    /** One of the numbers that follow the kind. */
+    private static long number(Bytes command, int index) {
+        return command.getLong(MARK.size() + 1 + index * Long.BYTES);
+    }
+
+    private static Call decodeCall(Bytes command, boolean hasKey) {
+        int end = Call.overhead(null);
+        long sequence = number(command, 2);
+        long acknowledged =
+                sequence
+                        - (command.get(end - 2) << Byte.SIZE
+                                | Byte.toUnsignedInt(command.get(end - 1)));
+        Key key = hasKey ? readKey(command.asByteBuffer().position(end)) : null;
         return new Call(
-                timeMillis,
-                session,
+                number(command, 0),
+                number(command, 1),
                 sequence,
                 acknowledged,
                 key,
-                command.slice(in.position(), command.size()));
+                command.slice(Call.overhead(key), command.size()));
     }
 
-    private static Bytes readName(ByteBuffer in) {
+    private static Key readKey(ByteBuffer in) {
+        long lifetimeMillis = in.getLong();
+        int keysMax = in.getInt();
         byte[] name = new byte[Byte.toUnsignedInt(in.get())];
         in.get(name);
-        return Bytes.wrap(name);
+        return new Key(lifetimeMillis, keysMax, Bytes.wrap(name));
     }
 }

@@ -27,6 +27,10 @@ import org.jspecify.annotations.Nullable;
 final class Submitter {
 
     private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+    /** The time between ticks while commands complete, so that hardly any needs a retry. */
+    private static final long BUSY_TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
     private static final long SESSION_TIMEOUT_MILLIS_MIN = TimeUnit.HOURS.toMillis(1);
 
     /**
@@ -52,6 +56,10 @@ final class Submitter {
     private int pending;
     private long pendingBytes;
     private boolean isTicking;
+
+    /** Whether a command has completed since the last tick was scheduled. */
+    private boolean hasProgressed;
+
     private String lastRefusal = "";
 
     /** The error for new commands, once this submitter is draining or has failed. */
@@ -244,6 +252,7 @@ final class Submitter {
                 open.remove(sequence);
                 open.confirm(view.timestamp().orElse(0));
                 lastRefusal = "";
+                hasProgressed = true;
                 complete(submission, () -> submission.complete(outcome), actions);
             }
         }
@@ -277,7 +286,8 @@ final class Submitter {
     private void scheduleTick() {
         if (!isTicking && pending > 0) {
             isTicking = true;
-            lanes.loopAfter(TICK_NANOS, this::tick);
+            lanes.loopAfter(hasProgressed ? BUSY_TICK_NANOS : TICK_NANOS, this::tick);
+            hasProgressed = false;
         }
     }
 

@@ -1,0 +1,121 @@
+package io.quorate.runtime.host;
+
+import java.util.ArrayDeque;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A bounded number of threads that take tasks from one queue, in order. Only one thread is being
+ * woken at a time, and the one that has worked last comes first. So short tasks run on few threads,
+ * with few context switches, while a task that blocks delays no other. Idle threads exit.
+ *
+ * <p>Invariant: while tasks wait, a thread is being woken, or all threads are running tasks.
+ */
+final class WorkerPool implements Executor {
+    private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    private final int threadsMax;
+    private final ThreadFactory factory;
+
+    // The following fields are guarded by this.
+    private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
+    private final ArrayDeque<Thread> idle = new ArrayDeque<>();
+    private int threads;
+    private @Nullable Thread waking;
+    private boolean isClosed;
+
+    WorkerPool(int threadsMax, ThreadFactory factory) {
+        this.threadsMax = threadsMax;
+        this.factory = factory;
+    }
+
+    /** Queues a task, unless the pool is closed. */
+    @Override
+    public void execute(Runnable task) {
+        Thread called;
+        synchronized (this) {
+            if (isClosed) {
+                return;
+            }
+            tasks.add(task);
+            called = callWorker();
+        }
+        LockSupport.unpark(called);
+    }
+
+    /** Returns the thread to unpark, if there is one. */
+    private @Nullable Thread callWorker() {
+        if (waking != null || tasks.isEmpty()) {
+            return null;
+        }
+        waking = idle.pollLast();
+        if (waking == null && threads < threadsMax) {
+            Thread created = factory.newThread(this::work);
+            created.start();
+            threads++;
+            waking = created;
+            return null;
+        }
+        return waking;
+    }
+
+    private void work() {
+        for (Runnable task = take(); task != null; task = take()) {
+            Attempt.run(
+                    task::run,
+                    failure ->
+                            Thread.currentThread()
+                                    .getUncaughtExceptionHandler()
+                                    .uncaughtException(Thread.currentThread(), failure));
+        }
+    }
+
+    /** Waits for a task; null if the thread must exit. */
+    private @Nullable Runnable take() {
+        Thread self = Thread.currentThread();
+        long deadline = System.nanoTime() + IDLE_NANOS;
+        for (boolean hasParked = false; ; hasParked = true) {
+            // A task may have left the flag set, which would end each park at once.
+            Thread.interrupted();
+            Runnable task;
+            Thread called;
+            synchronized (this) {
+                if (self.equals(waking)) {
+                    waking = null;
+                } else if (hasParked) {
+                    idle.remove(self);
+                }
+                task = tasks.poll();
+                called = callWorker();
+                if (task == null && (isClosed || System.nanoTime() - deadline >= 0)) {
+                    threads--;
+                    notifyAll();
+                    return null;
+                }
+                if (task == null) {
+                    idle.add(self);
+                }
+            }
+            LockSupport.unpark(called);
+            if (task != null) {
+                return task;
+            }
+            LockSupport.parkNanos(this, deadline - System.nanoTime());
+        }
+    }
+
+    /**
+     * Drops all later tasks, and waits until the deadline for the threads to finish the queued
+     * ones.
+     */
+    synchronized void close(long deadlineNanos) throws InterruptedException {
+        isClosed = true;
+        idle.forEach(LockSupport::unpark);
+        while (threads > 0 && deadlineNanos - System.nanoTime() > 0) {
+            TimeUnit.NANOSECONDS.timedWait(this, deadlineNanos - System.nanoTime());
+        }
+    }
+}
