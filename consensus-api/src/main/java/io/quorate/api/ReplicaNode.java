@@ -129,20 +129,25 @@ public final class ReplicaNode implements AutoCloseable {
     public Replica join(
             int group, List<Member> members, StateMachine stateMachine, Duration timeout) {
         long deadline = System.nanoTime() + timeout.toNanos();
-        if (!groups().contains(group)) {
-            await(
-                    node.requestJoin(group, members),
-                    Optional.of(timeout),
-                    "no leader of group "
-                            + group
-                            + " has answered; check that it is among the given members");
-        }
-        Replica replica = open(group, stateMachine);
+        // A stored replica opens first, since the group may need it for a quorum.
+        Optional<Replica> opened =
+                groups().contains(group)
+                        ? Optional.of(open(group, stateMachine))
+                        : Optional.empty();
         try {
-            awaitCatchUp(group, replica, deadline, timeout);
+            long position =
+                    await(
+                            node.requestJoin(group, members),
+                            Optional.of(timeout),
+                            "no leader of group "
+                                    + group
+                                    + " has answered; check that it is among the given members");
+            Replica replica = opened.orElseGet(() -> open(group, stateMachine));
+            opened = Optional.of(replica);
+            awaitCatchUp(group, replica, position, deadline, timeout);
             return replica;
         } catch (ConsensusException e) {
-            replica.close();
+            opened.ifPresent(Replica::close);
             throw e;
         }
     }
@@ -164,9 +169,12 @@ public final class ReplicaNode implements AutoCloseable {
                 "no leader of group " + group + " has confirmed the change");
     }
 
-    private void awaitCatchUp(int group, Replica replica, long deadline, Duration timeout) {
+    private void awaitCatchUp(
+            int group, Replica replica, long position, long deadline, Duration timeout) {
         for (Open joining = open.get(group);
-                joining != null && joining.group.isJoining();
+                joining != null
+                        && (joining.group.isJoining()
+                                || replica.engine().status().applied() < position);
                 joining = open.get(group)) {
             Optional<ConsensusError> failure = replica.failure();
             if (failure.isPresent()) {
@@ -215,10 +223,10 @@ public final class ReplicaNode implements AutoCloseable {
         }
     }
 
-    private static void await(
-            CompletableFuture<Void> step, Optional<Duration> timeout, String hint) {
+    private static <T> T await(CompletableFuture<T> step, Optional<Duration> timeout, String hint) {
         try {
-            step.get(timeout.map(Duration::toNanos).orElse(Long.MAX_VALUE), TimeUnit.NANOSECONDS);
+            return step.get(
+                    timeout.map(Duration::toNanos).orElse(Long.MAX_VALUE), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
             throw timedOut(timeout.orElseThrow(), hint);
         } catch (ExecutionException e) {

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,7 @@ public final class ReplicaNodeBuilder {
     private SubmitLimits submitLimits = SubmitLimits.DEFAULT;
     private NodeLimits nodeLimits = NodeLimits.DEFAULT;
     private boolean balancesLeaders = true;
+    private Set<Integer> removedGroups = Set.of();
 
     ReplicaNodeBuilder(NodeId self, List<Member> nodes, Path folder) {
         this.self = self;
@@ -124,6 +126,15 @@ public final class ReplicaNodeBuilder {
     }
 
     /**
+     * Makes the start {@linkplain ReplicaNode#remove remove} these groups, without repairing them
+     * first. Use it once, if a group's records are damaged and no peer has them.
+     */
+    public ReplicaNodeBuilder removeGroups(Set<Integer> groups) {
+        removedGroups = Set.copyOf(groups);
+        return this;
+    }
+
+    /**
      * Starts the node, with all its groups closed. A damaged log is repaired first, as in {@link
      * ReplicaBuilder#start}.
      *
@@ -175,7 +186,8 @@ public final class ReplicaNodeBuilder {
                         engineLimits,
                         submitLimits,
                         nodeLimits,
-                        balancesLeaders);
+                        balancesLeaders,
+                        removedGroups);
         return new ReplicaNode(runtime.startNode(plan), self, transports.provider(), engine);
     }
 

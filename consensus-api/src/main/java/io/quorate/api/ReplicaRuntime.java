@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -56,7 +57,8 @@ public interface ReplicaRuntime {
             EngineLimits engineLimits,
             SubmitLimits submitLimits,
             NodeLimits nodeLimits,
-            boolean balancesLeaders) {}
+            boolean balancesLeaders,
+            Set<Integer> removedGroups) {}
 
     /** The groups of a node. {@link ReplicaNode} documents the methods. */
     interface Node extends AutoCloseable {
@@ -76,10 +78,10 @@ public interface ReplicaRuntime {
         Optional<CompletableFuture<Void>> repairSnapshot(int group);
 
         /**
-         * Completes when this node stores the group as a learner. Cancelling the result ends the
-         * attempt.
+         * Completes when this node is a member of the group and stores it, with a position that was
+         * decided by then. Cancelling the result ends the attempt.
          */
-        CompletableFuture<Void> requestJoin(int group, List<Member> members);
+        CompletableFuture<Long> requestJoin(int group, List<Member> members);
 
         /**
          * Completes when the leader has changed the members. Cancelling the result ends the

@@ -14,6 +14,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -61,6 +63,19 @@ class GroupRepairTest {
         cluster.reopen(3);
 
         assertIntact();
+    }
+
+    @Test
+    void aDamagedGroupThatNoPeerHasCanBeRemovedAtTheStart() throws IOException {
+        cluster.stop(3);
+        IntStream.of(2, 4).forEach(id -> cluster.node(id).remove(1));
+        assertThat(FileDamage.overwrite(cluster.folder(3), "precious command")).isPositive();
+
+        ReplicaNode node = cluster.start(3, Set.of(1));
+
+        assertThat(node.groups()).containsExactly(0);
+        node.open(0, cluster.newJournal(3, 0));
+        assertThat(cluster.commandsAt(3, 0)).containsExactly("precious command", "later");
     }
 
     @Test

@@ -274,6 +274,39 @@ class GroupsTest {
     }
 
     @Test
+    void aReplicaThatHasLeftJoinsAgainWithItsData() throws IOException {
+        create(3);
+        cluster.add(7, "raft", 1, 2, 3);
+        join(cluster.submit(3, 7, "a"));
+        cluster.node(1)
+                .changeMembers(
+                        7,
+                        new MembershipChange(versionAt(1), cluster.members(1, 2)),
+                        NodeCluster.PATIENCE);
+        cluster.replica(3, 7).close();
+        join(cluster.submit(1, 7, "b"));
+
+        cluster.node(3)
+                .join(7, cluster.members(1, 2), cluster.newJournal(3, 7), NodeCluster.PATIENCE);
+
+        assertThat(cluster.commandsAt(3, 7)).containsExactly("a", "b");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"raft", "paxos"})
+    void aGroupThatHasMovedRestartsWithoutItsFormerMembers(String engine) throws IOException {
+        create(2);
+        cluster.add(7, engine, 1);
+        join(cluster.submit(1, 7, "a"));
+        move(1, 2);
+
+        cluster.stop(2);
+        cluster.reopen(2);
+
+        assertThat(cluster.commandsAt(2, 7)).containsExactly("a");
+    }
+
+    @Test
     void aVoterThatHasDeletedItsReplicaCannotJoin() throws IOException {
         create(3);
         cluster.add(7, "raft", 1, 2, 3);

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
@@ -65,10 +66,15 @@ final class NodeCluster implements AutoCloseable {
 
     /** Starts a node, with its groups closed. */
     ReplicaNode start(int id) {
+        return start(id, Set.of());
+    }
+
+    ReplicaNode start(int id, Set<Integer> removedGroups) {
         ReplicaNodeBuilder builder =
                 ReplicaNode.builder(NodeId.of(id), all, folder(id))
                         .engine("raft")
                         .transport(transport)
+                        .removeGroups(removedGroups)
                         .limits(SubmitLimits.DEFAULT.withTimeout(PATIENCE));
         nodes.put(id, options.apply(builder).start());
         return node(id);

@@ -438,10 +438,14 @@ final class Acceptor implements Records.Replay {
      * proposed again.
      *
      * @param snapshot the position of the current snapshot
+     * @param configuration the slot of the last decided configuration. A restart must know that it
+     *     is chosen, since the members before it may be gone
      */
-    void checkpointIfDue(long decided, long snapshot, Effects<PaxosMessage> effects) {
+    void checkpointIfDue(
+            long decided, long snapshot, long configuration, Effects<PaxosMessage> effects) {
         boolean isDue =
-                decided - Math.max(checkpointDecided, snapshot) >= config.window()
+                configuration > Math.max(checkpointDecided, snapshot)
+                        || decided - Math.max(checkpointDecided, snapshot) >= config.window()
                         || slots.decidedBytes() - checkpointBytes >= config.windowBytes();
         // A restart may have trimmed slots that only the state machine has, and a log must not
         // begin after its snapshot.

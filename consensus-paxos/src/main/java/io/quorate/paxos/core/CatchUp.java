@@ -302,6 +302,11 @@ final class CatchUp {
         dropUpTo(Math.min(snapshotPosition, wantedFrom - 1), effects);
     }
 
+    /** Keeps no more slots for peers that got a snapshot. */
+    void forgetPeers() {
+        keptLog.clear();
+    }
+
     private void dropUpTo(long last, Effects<PaxosMessage> effects) {
         long upTo = keptLog.lastDropped(last);
         if (upTo > acceptor.trimmed()) {

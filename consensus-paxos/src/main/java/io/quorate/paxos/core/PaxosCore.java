@@ -175,6 +175,7 @@ public final class PaxosCore implements ProtocolCore<PaxosMessage> {
     @Override
     public void dropCache() {
         acceptor.slots().forgetDecided();
+        catchUp.forgetPeers();
     }
 
     @Override
@@ -202,7 +203,11 @@ public final class PaxosCore implements ProtocolCore<PaxosMessage> {
         learner.advance(effects);
         roles.followMembers(effects);
         reads.release(effects);
-        acceptor.checkpointIfDue(learner.decided(), catchUp.snapshotPosition(), effects);
+        acceptor.checkpointIfDue(
+                learner.decided(),
+                catchUp.snapshotPosition(),
+                configurations.current().version(),
+                effects);
         acceptor.slots().forgetBelow(wantedFrom());
     }
 

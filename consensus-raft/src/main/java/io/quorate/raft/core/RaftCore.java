@@ -114,6 +114,7 @@ public final class RaftCore implements ProtocolCore<RaftMessage> {
     @Override
     public void dropCache() {
         log.forgetAllBelow(decisions.handed() + 1);
+        snapshots.forgetPeers();
     }
 
     @Override

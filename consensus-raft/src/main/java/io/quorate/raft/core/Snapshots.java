@@ -118,6 +118,11 @@ final class Snapshots {
         compactTo(Math.min(index, wantedFrom - 1), effects);
     }
 
+    /** Keeps no more entries for peers that got a snapshot. */
+    void forgetPeers() {
+        keptLog.clear();
+    }
+
     private void compactTo(long last, Effects<RaftMessage> effects) {
         long target = keptLog.lastDropped(last);
         if (target > log.baseIndex() && loads.isIdle()) {

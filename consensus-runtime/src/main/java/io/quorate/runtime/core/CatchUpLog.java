@@ -109,6 +109,15 @@ public final class CatchUpLog {
     }
 
     /**
+     * Forgets all peers. Call it before the core sleeps: those that have not caught up by then are
+     * silent, and no tick would tell.
+     */
+    public void clear() {
+        hasEnded |= !peers.isEmpty();
+        peers.clear();
+    }
+
+    /**
      * Forgets the peers that have fallen silent. Call it with every tick.
      *
      * @return whether the log is kept for fewer peers than at the last call, so that it should be

@@ -77,6 +77,8 @@ final class GroupSleep<M> implements Sleep, HostedReplica {
     /** Whether the batch had a tick, so that it is time to consider sleep. */
     private boolean hasTicked;
 
+    private boolean hasSent;
+
     /** Whether the core of a sleeping leader got a message in this batch. */
     private boolean hasSteppedAsleep;
 
@@ -168,9 +170,10 @@ final class GroupSleep<M> implements Sleep, HostedReplica {
      */
     @Override
     public void onEffects() {
+        hasSent = !parts.effects.outgoing.isEmpty();
         if (hasSteppedAsleep) {
             hasSteppedAsleep = false;
-            if (!parts.effects.outgoing.isEmpty() || !core.status().leading() || !isIdle()) {
+            if (hasSent || !core.status().leading() || !isIdle()) {
                 wakeFor(Cause.MESSAGE);
             }
         }
@@ -279,7 +282,11 @@ final class GroupSleep<M> implements Sleep, HostedReplica {
         if (idleTicks < core.idleTicksBeforeSleep() || !isIdle()) {
             return;
         }
-        if (status.leading() && areFollowersReady(status)) {
+        if (status.leading() && hasSent) {
+            // A heartbeat that arrived after the request to sleep would wake its follower, so this
+            // waits for a response.
+            hasTicked = true;
+        } else if (status.leading() && areFollowersReady(status)) {
             followers = peersOf(status);
             fallAsleep(status.leader(), followers, true);
             followers.forEach(peer -> send(peer, HostMessages.SLEEP, round(status)));

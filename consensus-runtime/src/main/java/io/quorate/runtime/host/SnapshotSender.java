@@ -2,6 +2,7 @@ package io.quorate.runtime.host;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Channel;
+import io.quorate.api.EngineContext;
 import io.quorate.api.NodeId;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore;
@@ -69,8 +70,8 @@ final class SnapshotSender<M> {
             this.timer = new TransferTimer(nowNanos);
         }
 
-        boolean isTimedOut(long nowNanos) {
-            return lastWindowRequested
+        boolean isTimedOut(long nowNanos, boolean mayBeOldPeer) {
+            return lastWindowRequested && mayBeOldPeer
                     ? timer.silentNanos(nowNanos) > INSTALL_NANOS
                     : timer.isTimedOut(nowNanos);
         }
@@ -82,6 +83,7 @@ final class SnapshotSender<M> {
     private final int chunkBytes;
     private final Loop<M> loop;
     private final Permits.Holder permit;
+    private final boolean mayHaveOldPeers;
     private final Map<NodeId, Outgoing> transfers = new TreeMap<>();
 
     /** When each peer was last sent an offer, until the next one is due. */
@@ -97,9 +99,11 @@ final class SnapshotSender<M> {
             SnapshotStore store,
             Lanes lanes,
             Outbox<M> outbox,
-            int payloadBytesMax,
+            EngineContext context,
             Loop<M> loop,
             Permits.Holder permit) {
+        int payloadBytesMax = context.transport().payloadBytesMax();
+        this.mayHaveOldPeers = context.host().isEmpty();
         this.permit = permit;
         this.store = store;
         this.lanes = lanes;
@@ -169,6 +173,13 @@ final class SnapshotSender<M> {
     boolean isFetched() {
         return !transfers.isEmpty()
                 && transfers.values().stream().anyMatch(outgoing -> outgoing.fetching);
+    }
+
+    /** Whether any peer still needs bytes. One that only installs may take long. */
+    boolean isSending() {
+        return !transfers.isEmpty()
+                && transfers.values().stream()
+                        .anyMatch(outgoing -> outgoing.fetching || !outgoing.lastWindowRequested);
     }
 
     boolean isIdle() {
@@ -292,7 +303,7 @@ final class SnapshotSender<M> {
                     boolean isReplaced = outgoing.stream == null && !isCurrent(outgoing.snapshot);
                     // A peer that still wants bytes retries its request long before this.
                     outgoing.fetching &= !outgoing.timer.isTimedOut(now);
-                    if (isReplaced || outgoing.isTimedOut(now)) {
+                    if (isReplaced || outgoing.isTimedOut(now, mayHaveOldPeers)) {
                         over.put(to, outgoing);
                     } else {
                         offerIfDue(to, outgoing);

@@ -76,9 +76,7 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
         this.taker =
                 new SnapshotTaker(
                         context.stateMachine(), store, lanes, this, budget.toTakeSnapshots());
-        this.sender =
-                new SnapshotSender<>(
-                        store, lanes, outbox, context.transport().payloadBytesMax(), loop, sending);
+        this.sender = new SnapshotSender<>(store, lanes, outbox, context, loop, sending);
         this.receiver = new SnapshotReceiver(context.stateMachine(), store, lanes, outbox, this);
     }
 
@@ -190,7 +188,7 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
         if (!receiver.isFetching()) {
             receiving.release();
         }
-        if (sender.isIdle()) {
+        if (!sender.isSending()) {
             sending.release();
         }
     }

@@ -1,10 +1,13 @@
 package io.quorate.runtime.node;
 
+import io.quorate.api.Bytes;
 import io.quorate.api.LogFormat;
 import io.quorate.api.ReplicaNode;
 import io.quorate.runtime.repair.LogDirectory;
 import io.quorate.runtime.storage.SharedStorage;
 import java.util.Collections;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
@@ -55,13 +58,24 @@ record CatalogLogs(CatalogContents catalog, Function<String, Optional<LogFormat>
         return ownerOf(name).map(replica -> replica.lineage().tag()).orElse(0);
     }
 
-    /** The catalog, and the log of each generation that has not started yet. */
+    @Override
+    public Map<Integer, List<Bytes>> listings() {
+        return Map.of(SharedStorage.CATALOG, catalog.records());
+    }
+
+    @Override
+    public String advice(int name) {
+        return "start the other members of group "
+                + groupOf(name)
+                + ". If none has these data, name the group in removeGroups of this node's builder";
+    }
+
+    /** The log of each generation that has not started yet. */
     @Override
     public boolean isKept(int stored) {
-        return stored == SharedStorage.CATALOG
-                || catalog.all().stream()
-                        .filter(replica -> replica.logs().containsValue(stored))
-                        .anyMatch(replica -> isAhead(replica, stored));
+        return catalog.all().stream()
+                .filter(replica -> replica.logs().containsValue(stored))
+                .anyMatch(replica -> isAhead(replica, stored));
     }
 
     private static boolean isAhead(StoredReplica replica, int stored) {

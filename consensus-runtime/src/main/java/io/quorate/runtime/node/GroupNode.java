@@ -44,7 +44,7 @@ public final class GroupNode implements ReplicaRuntime.Node {
     private final SharedParts node;
     private final GroupSettings settings;
     private final NodeLoop loop;
-    private final NodeRepair repair;
+    private final SharedRepair repair;
     private final Map<Integer, HostedGroup> open = new ConcurrentHashMap<>();
 
     /** The groups that are being added, opened, joined or removed. Guarded by this. */
@@ -79,7 +79,7 @@ public final class GroupNode implements ReplicaRuntime.Node {
                         open,
                         () -> plan.balancesLeaders() && !settings.hasPriority(),
                         this::fail);
-        this.repair = new NodeRepair(node, open::get, this::fail);
+        this.repair = new SharedRepair(node, open::get, this::fail);
     }
 
     /**
@@ -93,6 +93,7 @@ public final class GroupNode implements ReplicaRuntime.Node {
             Transport transport) {
         GroupNode started = new GroupNode(plan, environment, storage, transport);
         try {
+            new TreeSet<>(plan.removedGroups()).forEach(started::remove);
             started.loop.start();
             started.repair.start();
             transport.start();
@@ -195,42 +196,45 @@ public final class GroupNode implements ReplicaRuntime.Node {
     }
 
     @Override
-    public CompletableFuture<Void> requestJoin(int group, List<Member> members) {
+    public CompletableFuture<Long> requestJoin(int group, List<Member> members) {
+        Member self = node.plan().self();
+        Member learner =
+                new Member(self.id(), self.address(), self.clientAddress(), Member.Role.LEARNER);
+        StoredReplica replica = node.catalog().contents().get(group);
+        requireUsable(group);
+        requireKnownAddresses(members);
         CompletableFuture<NodeMessage.Granted> granted =
-                changing(
-                        group,
-                        () -> {
-                            requireKnownAddresses(members);
-                            Member self = node.plan().self();
-                            Member learner =
-                                    new Member(
-                                            self.id(),
-                                            self.address(),
-                                            self.clientAddress(),
-                                            Member.Role.LEARNER);
-                            return loop.askLeader(
-                                    members, id -> new NodeMessage.Join(group, id, learner));
-                        });
-        CompletableFuture<Void> stored =
-                granted.thenAcceptAsync(
-                        joined -> changing(group, () -> store(group, joined)),
-                        node.control()::storage);
+                loop.askLeader(
+                        members,
+                        id ->
+                                new NodeMessage.Join(
+                                        group,
+                                        id,
+                                        replica == null ? Lineage.NONE : replica.lineage(),
+                                        learner));
+        CompletableFuture<Long> stored =
+                replica != null
+                        ? granted.thenApply(NodeMessage.Granted::position)
+                        : granted.thenApplyAsync(
+                                joined -> changing(group, () -> store(group, joined)),
+                                node.control()::storage);
         stored.whenComplete((done, failed) -> granted.cancel(false));
         return stored;
     }
 
-    private boolean store(int group, NodeMessage.Granted joined) {
+    private long store(int group, NodeMessage.Granted joined) {
         if (node.catalog().contents().get(group) != null) {
             throw invalid("group " + group + " was added while this node was joining it");
         }
         settings.of(joined.founding());
         node.catalog().add(group, joined.lineage(), true, joined.position(), joined.founding());
         node.catalog().awaitDurable();
-        return true;
+        return joined.position();
     }
 
     @Override
     public CompletableFuture<Void> requestChange(int group, MembershipChange change) {
+        requireUsable(group);
         HostedGroup replica = open.get(group);
         if (replica == null) {
             throw invalid(
@@ -267,15 +271,8 @@ public final class GroupNode implements ReplicaRuntime.Node {
 
     /** Runs a change of a closed group, which no other change of it may overlap. */
     private <T> T changing(int group, Supplier<T> change) {
-        if (group < 0 || group > ReplicaNode.GROUP_MAX) {
-            throw invalid(
-                    "a group's number is from 0 to " + ReplicaNode.GROUP_MAX + ", not " + group);
-        }
         synchronized (this) {
-            ConsensusError why = isClosed ? new ConsensusError.Closed() : failure;
-            if (why != null) {
-                throw why.asException();
-            }
+            requireUsable(group);
             if (open.containsKey(group) || !changing.add(group)) {
                 throw invalid(
                         "group " + group + " is open, or another thread is opening or removing it");
@@ -288,6 +285,17 @@ public final class GroupNode implements ReplicaRuntime.Node {
                 changing.remove(group);
                 notifyAll();
             }
+        }
+    }
+
+    private synchronized void requireUsable(int group) {
+        if (group < 0 || group > ReplicaNode.GROUP_MAX) {
+            throw invalid(
+                    "a group's number is from 0 to " + ReplicaNode.GROUP_MAX + ", not " + group);
+        }
+        ConsensusError why = isClosed ? new ConsensusError.Closed() : failure;
+        if (why != null) {
+            throw why.asException();
         }
     }
 
@@ -327,6 +335,14 @@ public final class GroupNode implements ReplicaRuntime.Node {
     @Override
     public List<PeerLink> links() {
         return node.transport().links();
+    }
+
+    /**
+     * Whether all peers have recorded this boot, so that they would notice if the node lost its
+     * data.
+     */
+    public boolean isKnownToAllPeers() {
+        return node.peers().all().stream().allMatch(PeerNode::knowsThisBoot);
     }
 
     /**

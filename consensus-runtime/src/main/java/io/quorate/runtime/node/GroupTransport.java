@@ -1,6 +1,7 @@
 package io.quorate.runtime.node;
 
 import io.quorate.api.Channel;
+import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.Envelope;
 import io.quorate.api.EnvelopeListener;
@@ -61,7 +62,7 @@ final class GroupTransport implements Transport {
     void deliver(Channel channel, Envelope outer, Frame frame) {
         boolean isSubmit = outer.group() == ReservedGroups.HOSTED_SUBMIT;
         EnvelopeListener listener = isSubmit ? submit : engine;
-        if (listener == null || !admission.admits(outer.from(), frame, applied)) {
+        if (listener == null || !admits(outer.from(), frame)) {
             return;
         }
         Envelope inner =
@@ -80,6 +81,14 @@ final class GroupTransport implements Transport {
             listener.onEnvelope(channel, inner);
         } else {
             owner.runBlocking(() -> listener.onEnvelope(channel, inner));
+        }
+    }
+
+    private boolean admits(NodeId from, Frame frame) {
+        try {
+            return admission.admits(from, frame, applied);
+        } catch (ConsensusException removedOrLogFailed) {
+            return false;
         }
     }
 

@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
  * @param life counts the groups with this number and these founders, from 1
  */
 record Lineage(long founders, int life) {
+    static final Lineage NONE = new Lineage(0, 0);
 
     /**
      * The hash of a group's first members and engine. Addresses are left out, since they may

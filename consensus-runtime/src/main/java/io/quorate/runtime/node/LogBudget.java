@@ -26,6 +26,12 @@ final class LogBudget {
     /** What a command counts at least, for the memory that indexes it. */
     private static final long COMMAND_BYTES_MIN = 256;
 
+    /**
+     * A group may keep records for a peer that catches up, so it is compacted again after this many
+     * checks.
+     */
+    private static final int RETRY_CHECKS = 20;
+
     private record Weighed(HostedGroup group, long bytes) {}
 
     private final SharedParts node;
@@ -41,6 +47,7 @@ final class LogBudget {
     private final Map<Integer, Weighed> weights = new TreeMap<>();
 
     private long totalBytes;
+    private long checks;
 
     LogBudget(SharedParts node, IntFunction<@Nullable HostedGroup> groups) {
         this.node = node;
@@ -52,7 +59,12 @@ final class LogBudget {
         compacting.removeIf(HostedGroup::isClosed);
         long before = totalBytes;
         watch.visit(this::update);
-        if (totalBytes != before && totalBytes > node.plan().nodeLimits().logBytesMax()) {
+        boolean isRetry = ++checks % RETRY_CHECKS == 0;
+        if (isRetry) {
+            compactedAt.clear();
+        }
+        if ((totalBytes != before || isRetry)
+                && totalBytes > node.plan().nodeLimits().logBytesMax()) {
             compactLargest();
         }
     }
@@ -68,7 +80,7 @@ final class LogBudget {
     }
 
     private void compactLargest() {
-        compactedAt.keySet().removeIf(HostedGroup::isClosed);
+
         List<Weighed> all =
                 weights.values().stream()
                         .filter(each -> !compacting.contains(each.group))

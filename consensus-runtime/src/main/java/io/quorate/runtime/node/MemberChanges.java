@@ -51,7 +51,19 @@ final class MemberChanges {
                 group -> {
                     Membership now = group.engine().status().membership();
                     NodeId learner = join.learner().id();
-                    if (now.voters().contains(learner)) {
+                    boolean isStored = !join.stored().equals(Lineage.NONE);
+                    if (isStored && !join.stored().equals(group.admission().lineage())) {
+                        return refuse(
+                                learner,
+                                new NodeMessage.Refused(
+                                        join.id(),
+                                        "node "
+                                                + learner
+                                                + " stores another group with the number "
+                                                + join.group()
+                                                + "; remove that one first"));
+                    }
+                    if (!isStored && now.voters().contains(learner)) {
                         return refuse(
                                 learner,
                                 new NodeMessage.Refused(

@@ -57,8 +57,10 @@ sealed interface NodeMessage {
     /**
      * Asks a group's leader to make the sender a learner. The ID pairs the response with this
      * request.
+     *
+     * @param stored the lineage of the replica that the sender has, or {@link Lineage#NONE}
      */
-    record Join(int group, long id, Member learner) implements NodeMessage {
+    record Join(int group, long id, Lineage stored, Member learner) implements NodeMessage {
         @Override
         public int kind() {
             return 1;
@@ -68,6 +70,7 @@ sealed interface NodeMessage {
         public void writeTo(DataOutputStream out) throws IOException {
             out.writeInt(group);
             out.writeLong(id);
+            stored.writeTo(out);
             Fields.members(out, List.of(learner));
         }
     }
@@ -153,6 +156,7 @@ sealed interface NodeMessage {
                                     new Join(
                                             in.readInt(),
                                             in.readLong(),
+                                            Lineage.readFrom(in),
                                             Fields.members(in).stream()
                                                     .findFirst()
                                                     .orElseThrow(

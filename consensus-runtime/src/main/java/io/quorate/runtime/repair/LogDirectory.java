@@ -1,6 +1,9 @@
 package io.quorate.runtime.repair;
 
+import io.quorate.api.Bytes;
 import io.quorate.api.LogFormat;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
@@ -28,4 +31,10 @@ public interface LogDirectory {
      * holds no commands.
      */
     boolean isKept(int stored);
+
+    /** The new records of the logs that list the others, by their numbers in the storage. */
+    Map<Integer, List<Bytes>> listings();
+
+    /** Tells an operator whose log this is, and what to do if no peer can repair it. */
+    String advice(int name);
 }

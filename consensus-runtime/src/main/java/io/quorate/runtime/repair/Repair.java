@@ -113,7 +113,12 @@ public final class Repair implements AutoCloseable {
         }
         if (open.isPresent() && peers.isEmpty()) {
             throw storage.refusal(
-                    "it lacks " + open.get().describeMissing() + ", and the node has no peer");
+                    "it lacks "
+                            + open.get().describeMissing()
+                            + ", and the node has no peer"
+                            + directory
+                                    .map(logs -> "; " + logs.advice(open.get().log()))
+                                    .orElse(""));
         }
         open.ifPresent(plan -> progress.accept("asks its peers for " + plan.describeMissing()));
         reportNanos = link.lanes().nanoTime();
@@ -181,8 +186,16 @@ public final class Repair implements AutoCloseable {
                                     progress.accept(
                                             "still waits for "
                                                     + search.plan().describeMissing()
-                                                    + "; start the other members, with a version that repairs. If none has these data, replace this node or restore a backup"));
+                                                    + "; "
+                                                    + advice(search.plan().log())));
         }
+    }
+
+    private String advice(int log) {
+        return directory
+                .map(logs -> logs.advice(log))
+                .orElse(
+                        "start the other members, with a version that repairs. If none has these data, replace this node or restore a backup");
     }
 
     private interface Step {
@@ -229,7 +242,13 @@ public final class Repair implements AutoCloseable {
                 holdings.formats().keySet(),
                 plans.keySet());
         if (directory.isPresent()) {
-            storage.replace(plans, directory.get()::isKept);
+            Map<Integer, DamagedStorage.Replacement> all = new TreeMap<>(plans);
+            directory
+                    .get()
+                    .listings()
+                    .forEach(
+                            (log, records) -> all.put(log, DamagedStorage.Replacement.of(records)));
+            storage.replace(all, directory.get()::isKept);
         } else {
             storage.replace(plans);
         }

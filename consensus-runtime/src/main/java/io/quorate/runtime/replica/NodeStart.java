@@ -9,7 +9,7 @@ import io.quorate.api.Transport;
 import io.quorate.runtime.host.LaneSource;
 import io.quorate.runtime.node.GroupNode;
 import io.quorate.runtime.node.NodeEnvironment;
-import io.quorate.runtime.node.NodeRepair;
+import io.quorate.runtime.node.SharedRepair;
 import io.quorate.runtime.repair.Repair;
 import io.quorate.runtime.repair.RepairableGroup;
 import io.quorate.runtime.storage.DamagedStorage;
@@ -101,7 +101,7 @@ final class NodeStart {
         try (DamagedStorage storage = DamagedStorage.open(context, formats);
                 Transport transport =
                         plan.transports().apply(storage.incarnation(), SharedStorage.OWNER);
-                Repair repair = NodeRepair.ofLog(storage, plan, environment, transport)) {
+                Repair repair = SharedRepair.ofLog(storage, plan, environment, transport)) {
             transport.start();
             RepairableGroup.await(repair.start(damage, OptionalLong.of(0), plan.nodes()), context)
                     .ifPresent(

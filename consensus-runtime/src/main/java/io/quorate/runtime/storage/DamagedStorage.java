@@ -30,6 +30,21 @@ public final class DamagedStorage implements Holdings, AutoCloseable {
 
         /** The record at {@code index}, counted from 0. */
         Bytes get(int index) throws IOException;
+
+        /** A replacement by these records. */
+        static Replacement of(List<Bytes> records) {
+            return new Replacement() {
+                @Override
+                public int size() {
+                    return records.size();
+                }
+
+                @Override
+                public Bytes get(int index) {
+                    return records.get(index);
+                }
+            };
+        }
     }
 
     private final Disk disk;
@@ -220,10 +235,11 @@ public final class DamagedStorage implements Holdings, AutoCloseable {
         try (LogRewrite rewrite =
                 new LogRewrite(disk, manifest, redundancy, segmentBytes, survey.lastBatch())) {
             for (int log : survey.logs()) {
+                // The log of an earlier generation was released, and needs no records.
                 Replacement records =
                         replacements.containsKey(log)
                                 ? replacements.get(log)
-                                : withoutEngine(isKept.test(log) ? outlines(log) : List.of());
+                                : Replacement.of(isKept.test(log) ? outlines(log) : List.of());
                 // Peers compare the last LSN with the one that they know, to detect an old copy.
                 long first = Math.max(1, lastLsn(log) - records.size() + 1);
                 rewrite.begin(log, first);
@@ -233,25 +249,6 @@ public final class DamagedStorage implements Holdings, AutoCloseable {
             }
             rewrite.commit();
         }
-    }
-
-    /**
-     * The records for a log that no engine uses. The log of an earlier generation was released, and
-     * needs none. The log of a generation that has not started holds no commands, so its outlines
-     * are its records.
-     */
-    private static Replacement withoutEngine(List<Bytes> records) {
-        return new Replacement() {
-            @Override
-            public int size() {
-                return records.size();
-            }
-
-            @Override
-            public Bytes get(int index) {
-                return records.get(index);
-            }
-        };
     }
 
     @Override

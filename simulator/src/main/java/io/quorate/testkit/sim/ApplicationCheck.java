@@ -98,6 +98,10 @@ final class ApplicationCheck {
                     code -> code.start(new ServerEngine(engine, workload, ApplicationCheck.this)));
         }
 
+        boolean isKnownToAll() {
+            return server.map(SimServer.Instance::isKnownToAll).orElse(true);
+        }
+
         void restore(Image image) {
             try {
                 if (image.position() > 0) {

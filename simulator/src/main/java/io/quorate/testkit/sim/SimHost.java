@@ -1,12 +1,19 @@
 package io.quorate.testkit.sim;
 
+import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineContext;
 import io.quorate.api.EngineLimits;
+import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Settings;
 import io.quorate.api.StateMachine;
 import io.quorate.api.Transport;
+import io.quorate.runtime.host.LaneSource;
 import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.storage.Disk;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /** The simulated process in which a {@link SimServer.Instance} runs. */
@@ -14,6 +21,7 @@ public final class SimHost {
     private final SimProcess process;
     private final SimCluster cluster;
     private final SimLanes lanes;
+    private int lanesCreated;
 
     SimHost(SimProcess process, SimCluster cluster) {
         this.process = process;
@@ -62,6 +70,98 @@ public final class SimHost {
                 limits,
                 Settings.defaults(SimCluster.PROVIDER),
                 random("context").nextLong());
+    }
+
+    /** More lanes, as many as a node with many groups needs. They stop with the process. */
+    public LaneSource laneSource() {
+        return new LaneSource() {
+            @Override
+            public Lanes lanes() {
+                return newLanes();
+            }
+
+            @Override
+            public Lanes blockingLanes() {
+                return newLanes();
+            }
+
+            @Override
+            public Lanes ownLanes(String purpose) {
+                return newLanes();
+            }
+
+            @Override
+            public void close() {}
+        };
+    }
+
+    private SimLanes newLanes() {
+        return new SimLanes(process, cluster.world(), random("more lanes").split(lanesCreated++));
+    }
+
+    /** A directory of its own on the node's disk. It has all faults of that disk. */
+    public Disk folder() {
+        return new DiskFolder(process.node().disk());
+    }
+
+    /** Flips a bit in one of the files of the {@link #folder}, if it has any. */
+    public void damageFolder(SimRandom random) {
+        SimDisk disk = process.node().disk();
+        List<String> names = disk.names().stream().filter(DiskFolder::contains).toList();
+        if (!names.isEmpty()) {
+            String name = names.get(random.below(names.size()));
+            log("a bit of '" + name + "' flips");
+            process.node().markDamaged();
+            disk.damage(name, random, false);
+        }
+    }
+
+    /** A new lane whose tasks take as long as a sync, for a log in the {@link #folder}. */
+    public Executor newDiskLane() {
+        return newLanes()::disk;
+    }
+
+    /** The ID of this boot, for opening a storage. */
+    public UUID opening() {
+        return cluster.openingId(process.node());
+    }
+
+    /** All nodes of the world. */
+    public List<Member> nodes() {
+        return cluster.members().members();
+    }
+
+    /** Whether this world has a fault. */
+    public boolean has(Fault fault) {
+        return cluster.world().swarm.has(fault);
+    }
+
+    /** Whether this node's disk was ever damaged. */
+    public boolean isDamaged() {
+        return process.node().isDamaged();
+    }
+
+    /** Whether this node's disk was ever replaced by an empty one or an old copy. */
+    public boolean isReplaced() {
+        return process.node().isReplaced();
+    }
+
+    /** Whether a node stays down for good, because its disk is damaged or was replaced. */
+    public boolean isLost(NodeId node) {
+        return cluster.node(node.value() - 1).isLost();
+    }
+
+    /**
+     * Ends the process after the running task, as an engine's failure does. That breaks a rule
+     * unless a fault of the disk explains the error.
+     */
+    public void stopFor(ConsensusError error) {
+        cluster.world().timeline.after(1, () -> process.ended(error));
+    }
+
+    /** Adds a line to the world's trace. */
+    public void log(String text) {
+        process.node().log(text);
     }
 
     /** Whether the process has crashed or stopped. */

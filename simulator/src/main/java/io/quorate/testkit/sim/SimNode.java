@@ -141,6 +141,10 @@ final class SimNode implements SimNetwork.Receiver {
         diskDamaged = true;
     }
 
+    boolean isReplaced() {
+        return diskReplaced;
+    }
+
     boolean isDamaged() {
         return diskDamaged;
     }

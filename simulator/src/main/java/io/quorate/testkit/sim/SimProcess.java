@@ -124,7 +124,8 @@ final class SimProcess {
     boolean isKnownToAll() {
         ConsensusEngine used = engine;
         return used != null
-                && used.counters().getOrDefault("introductions", 0L) == cluster.size() - 1;
+                && used.counters().getOrDefault("introductions", 0L) == cluster.size() - 1
+                && (application == null || application.isKnownToAll());
     }
 
     /** The engine, if it has started and still runs. */

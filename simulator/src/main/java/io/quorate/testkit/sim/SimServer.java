@@ -28,5 +28,13 @@ public interface SimServer extends SimApplication {
 
         /** Called once the engine and the transport have started. */
         void start(ConsensusEngine engine);
+
+        /**
+         * Whether all peers would notice that the node has lost its {@link SimHost#folder}. Only
+         * then is its disk replaced.
+         */
+        default boolean isKnownToAll() {
+            return true;
+        }
     }
 }

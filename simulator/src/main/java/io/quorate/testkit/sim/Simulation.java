@@ -90,6 +90,12 @@ public final class Simulation<M> {
                 options, cores, codec, invariants, changes, applications, records, rules);
     }
 
+    /** Returns this simulation with nodes that stay down once their engine's files are damaged. */
+    public Simulation<M> withoutRepair() {
+        return new Simulation<>(
+                options, cores, codec, invariants, changes, applications, null, rules);
+    }
+
     /** Returns this simulation with worlds that end with a check of this rule of liveness. */
     public Simulation<M> recovering(RecoveryRule rule) {
         return new Simulation<>(

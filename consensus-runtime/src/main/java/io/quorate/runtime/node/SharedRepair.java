@@ -28,8 +28,8 @@ import org.slf4j.LoggerFactory;
  * The repair of a node's shared storage: of its log before the node starts, and by a scrubber while
  * it runs.
  */
-public final class NodeRepair {
-    private static final Logger LOG = LoggerFactory.getLogger(NodeRepair.class);
+public final class SharedRepair {
+    private static final Logger LOG = LoggerFactory.getLogger(SharedRepair.class);
 
     private static final Duration SCRUB_TICK = Duration.ofSeconds(2);
 
@@ -38,7 +38,7 @@ public final class NodeRepair {
     private final IntFunction<@Nullable HostedGroup> groups;
     private final Scrubber scrubber;
 
-    NodeRepair(
+    SharedRepair(
             SharedParts node,
             IntFunction<@Nullable HostedGroup> groups,
             Consumer<ConsensusError> onFailure) {
@@ -72,6 +72,12 @@ public final class NodeRepair {
             Transport transport) {
         CatalogContents catalog = new CatalogContents();
         storage.outlines(SharedStorage.CATALOG).forEach(catalog::apply);
+        for (int group : new TreeSet<>(plan.removedGroups())) {
+            StoredReplica removed = catalog.get(group);
+            if (removed != null) {
+                catalog.apply(CatalogContents.remove(group, removed.lineage()));
+            }
+        }
         CatalogLogs logs = new CatalogLogs(catalog, environment::formatOf);
         for (StoredReplica replica : catalog.all()) {
             for (String engine : replica.enginesByLog().values()) {

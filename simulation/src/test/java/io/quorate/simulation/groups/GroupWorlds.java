@@ -1,0 +1,60 @@
+package io.quorate.simulation.groups;
+
+import io.quorate.testkit.sim.SimOptions;
+import io.quorate.testkit.sim.SimReport;
+import io.quorate.testkit.sim.SimRequest;
+import io.quorate.testkit.sim.SimulatedEngine;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.stream.LongStream;
+
+/**
+ * Worlds of three to five nodes with several groups each, on shared logs and networks, under all
+ * usual faults.
+ */
+public final class GroupWorlds {
+    private static final SimOptions OPTIONS =
+            SimOptions.DEFAULT
+                    .withNodes(3, 5)
+                    .withOperationsPerSecond(1)
+                    .withTurmoil(Duration.ofSeconds(8));
+
+    /** The outcome of one world, and how often each thing has happened in it. */
+    public record Run(SimReport report, Map<String, Integer> counts) {}
+
+    private GroupWorlds() {}
+
+    /** Runs worlds until one breaks a rule, and says which. */
+    public static Optional<String> firstFailure(int worlds) {
+        return LongStream.rangeClosed(1, worlds)
+                .mapToObj(
+                        seed ->
+                                run(seed, 0)
+                                        .report
+                                        .failure()
+                                        .map(rule -> "seed " + seed + ", " + rule))
+                .flatMap(Optional::stream)
+                .findFirst();
+    }
+
+    /** Runs a world, and keeps the last lines of its trace. */
+    public static Run run(long seed, int traceLines) {
+        SimulatedEngine carrier =
+                ServiceLoader.load(SimulatedEngine.class, GroupWorlds.class.getClassLoader())
+                        .stream()
+                        .map(ServiceLoader.Provider::get)
+                        .filter(engine -> engine.name().equals("raft"))
+                        .findFirst()
+                        .orElseThrow();
+        GroupWorld world = new GroupWorld(seed);
+        return new Run(
+                carrier.simulation(0, SimRequest.ANY)
+                        .withoutRepair()
+                        .withOptions(OPTIONS)
+                        .running(() -> world)
+                        .trace(seed, traceLines),
+                world.counts());
+    }
+}

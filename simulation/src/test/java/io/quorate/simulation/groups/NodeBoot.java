@@ -1,0 +1,151 @@
+package io.quorate.simulation.groups;
+
+import io.quorate.api.ClusterId;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
+import io.quorate.api.EngineLimits;
+import io.quorate.api.EngineProvider;
+import io.quorate.api.NodeLimits;
+import io.quorate.api.ReplicaRuntime;
+import io.quorate.api.Settings;
+import io.quorate.api.StorageContext;
+import io.quorate.api.SubmitLimits;
+import io.quorate.runtime.node.GroupNode;
+import io.quorate.runtime.node.NodeEnvironment;
+import io.quorate.runtime.node.SharedRepair;
+import io.quorate.runtime.storage.DamagedStorage;
+import io.quorate.runtime.storage.LogFormats;
+import io.quorate.runtime.storage.RepairableStorage;
+import io.quorate.runtime.storage.SharedStorage;
+import io.quorate.runtime.storage.WalStorageProvider;
+import io.quorate.testkit.sim.SimHost;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.ServiceLoader;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Starts a {@link GroupNode} in a simulated process, or repairs its log. Timeouts and sizes are a
+ * fraction of the usual ones.
+ */
+final class NodeBoot {
+    static final int SEGMENT_BYTES = 16 << 10;
+
+    private static final ClusterId CLUSTER = new ClusterId("sim");
+    private static final EngineLimits ENGINE_LIMITS =
+            new EngineLimits(2_000, 256, 1 << 20, 256, Duration.ofSeconds(2));
+    private static final NodeLimits NODE_LIMITS =
+            new NodeLimits(64 << 10, SEGMENT_BYTES, 1, Duration.ofMillis(300));
+    private static final Map<String, Map<String, String>> SETTINGS =
+            Map.of(
+                    "raft",
+                            Map.of(
+                                    "heartbeat_interval",
+                                    "30ms",
+                                    "election_timeout_min",
+                                    "150ms",
+                                    "election_timeout_max",
+                                    "300ms",
+                                    "lease_reads",
+                                    "true",
+                                    "clock_error_percent_max",
+                                    "50",
+                                    "kept_entries",
+                                    "3"),
+                    "paxos",
+                            Map.of(
+                                    "heartbeat_interval",
+                                    "30ms",
+                                    "election_timeout",
+                                    "150ms",
+                                    "lease_reads",
+                                    "true",
+                                    "clock_error_percent_max",
+                                    "50",
+                                    "kept_slots",
+                                    "3",
+                                    "batch_bytes_max",
+                                    "4KiB"));
+
+    /** Loaded like this class, so that they use a runtime with a planted mistake too. */
+    private static final List<EngineProvider> ENGINES =
+            ServiceLoader.load(EngineProvider.class, NodeBoot.class.getClassLoader()).stream()
+                    .map(ServiceLoader.Provider::get)
+                    .filter(engine -> GroupWorld.ENGINES.contains(engine.name()))
+                    .sorted(Comparator.comparing(EngineProvider::name))
+                    .toList();
+
+    private final SimHost host;
+    private final NodeTransport transport;
+    private final ReplicaRuntime.NodePlan plan;
+    private final StorageContext context;
+    private final NodeEnvironment environment;
+    private final LogFormats formats;
+
+    NodeBoot(SimHost host, NodeTransport transport, Set<Integer> removedGroups) {
+        Settings storage =
+                Settings.of(
+                        new WalStorageProvider(),
+                        Map.of("segment_bytes", Integer.toString(SEGMENT_BYTES)));
+        Path folder = Path.of(host.folder().description());
+        this.host = host;
+        this.transport = transport;
+        this.plan =
+                new ReplicaRuntime.NodePlan(
+                        CLUSTER,
+                        host.nodes().get(host.id().value() - 1),
+                        host.nodes(),
+                        folder,
+                        storage,
+                        SETTINGS,
+                        (incarnation, name) -> transport,
+                        ENGINE_LIMITS,
+                        SubmitLimits.DEFAULT.withTimeout(Duration.ofSeconds(2)),
+                        NODE_LIMITS,
+                        true,
+                        removedGroups);
+        this.context = new StorageContext(CLUSTER, host.id(), SharedStorage.OWNER, folder, storage);
+        this.environment =
+                new NodeEnvironment(
+                        host.laneSource(),
+                        ENGINES,
+                        () -> 1_700_000_000_000L + host.worldMillis(),
+                        host.random("node")::nextLong);
+        this.formats = SharedStorage.formats(environment::formatOf);
+    }
+
+    GroupNode start() {
+        RepairableStorage files =
+                RepairableStorage.open(
+                        host.folder(),
+                        context,
+                        host.newDiskLane(),
+                        host.opening(),
+                        formats,
+                        host::log);
+        try {
+            return GroupNode.start(plan, environment, new SharedStorage(files), transport);
+        } catch (ConsensusException e) {
+            transport.close();
+            files.storage().close();
+            throw e;
+        }
+    }
+
+    CompletionStage<Optional<String>> repair(ConsensusError.Corrupt damage) {
+        try {
+            DamagedStorage storage = DamagedStorage.open(host.folder(), context, formats);
+            return SharedRepair.ofLog(storage, plan, environment, transport)
+                    .start(damage, OptionalLong.of(0), host.nodes());
+        } catch (IOException e) {
+            throw new ConsensusError.StorageFailed(e.toString()).asException();
+        }
+    }
+}

@@ -1,0 +1,163 @@
+package io.quorate.simulation.groups;
+
+import io.quorate.api.ConsensusException;
+import io.quorate.api.Member;
+import io.quorate.api.MembershipChange;
+import io.quorate.api.ReplicaRuntime;
+import io.quorate.runtime.node.GroupNode;
+import io.quorate.testkit.sim.SimHost;
+import io.quorate.testkit.sim.SimRandom;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** Adds, opens, joins and removes one group on a running node, as its {@link GroupPlan} says. */
+final class ReplicaKeeper {
+    private static final double CLOSE_CHANCE = 0.003;
+    private static final long CLOSED_MILLIS = 600;
+
+    private final GroupWorld world;
+    private final SimHost host;
+    private final GroupNode node;
+    private final NodeTransport transport;
+    private final Map<Integer, GroupPlan> stored;
+    private final SimRandom random;
+    private @Nullable ReplicaClient client;
+
+    /** A join, a change of members or the repair of a snapshot. */
+    private CompletableFuture<?> awaited = CompletableFuture.allOf();
+
+    private long closedUntilMillis;
+    private boolean hasJoined;
+
+    ReplicaKeeper(
+            GroupWorld world,
+            SimHost host,
+            GroupNode node,
+            NodeTransport transport,
+            Map<Integer, GroupPlan> stored,
+            SimRandom random) {
+        this.random = random;
+        this.world = world;
+        this.host = host;
+        this.node = node;
+        this.transport = transport;
+        this.stored = stored;
+    }
+
+    /** Takes the next step. Throws the error of a replica that has failed. */
+    void poll(GroupPlan plan) {
+
+        GroupPlan own = stored.get(plan.number);
+        if (own != null && (!own.equals(plan) || !plan.belongsOn(host.id()))) {
+            close();
+            host.log("removes group " + plan.number);
+            node.remove(plan.number);
+            stored.remove(plan.number);
+        }
+        if (client != null) {
+            client.act();
+            move(plan, client.group());
+            if (!host.haveFaultsStopped() && random.chance(CLOSE_CHANCE)) {
+                close();
+                closedUntilMillis = host.worldMillis() + random.exponential(CLOSED_MILLIS);
+            }
+        } else if (plan.belongsOn(host.id())
+                && awaited.isDone()
+                && host.worldMillis() >= closedUntilMillis) {
+            stored.put(plan.number, plan);
+            open(plan);
+        }
+    }
+
+    private void close() {
+        awaited.cancel(false);
+        if (client != null) {
+            host.log("closes group " + client.number());
+            client.group().close();
+            client = null;
+        }
+    }
+
+    private void open(GroupPlan plan) {
+        boolean isStored = node.groups().contains(plan.number);
+        if (!isStored && plan.isTarget(host.id())) {
+            awaited = node.requestJoin(plan.number, plan.members);
+            return;
+        }
+        Ledger.State state =
+                plan.ledger.newState(() -> host.isReplaced() && !node.isKnownToAllPeers());
+        host.log((isStored ? "opens" : "adds") + " group " + plan.number);
+        try {
+            ReplicaRuntime.Group group =
+                    isStored
+                            ? node.open(plan.number, state)
+                            : node.add(plan.number, plan.founders, plan.engine, Map.of(), state);
+            client = new ReplicaClient(world, host, plan, group, state, transport, random);
+        } catch (ConsensusException e) {
+            awaited =
+                    node.repairSnapshot(plan.number)
+                            .filter(repair -> host.isDamaged())
+                            .orElseThrow(() -> e);
+            world.count("repairs");
+        }
+        if (plan.founders.stream().anyMatch(founder -> founder.id().equals(host.id()))) {
+            plan.added.add(host.id());
+        }
+    }
+
+    private void move(GroupPlan plan, ReplicaRuntime.Group group) {
+        GroupPlan.Move move = plan.move;
+        if (move == null
+                || !move.to().equals(host.id())
+                || !awaited.isDone()
+                || group.isJoining()) {
+            return;
+        }
+        if (!hasJoined) {
+            // The replica may be one that has left the group before, and was not removed in time.
+            awaited = node.requestJoin(plan.number, host.nodes());
+            CompletableFuture<Void> unused = awaited.thenRun(() -> hasJoined = true);
+            return;
+        }
+        List<Member> members =
+                host.nodes().stream()
+                        .filter(
+                                member ->
+                                        plan.belongsOn(member.id())
+                                                && !member.id().equals(move.from()))
+                        .toList();
+        awaited =
+                node.requestChange(
+                        plan.number,
+                        new MembershipChange(
+                                group.engine().status().membership().version(), members));
+        CompletableFuture<Void> unused =
+                awaited.thenRun(
+                        () -> {
+                            host.log("has moved group " + plan.number);
+                            world.count("moves");
+                            plan.members = members;
+                            plan.move = null;
+                            hasJoined = false;
+                        });
+    }
+
+    boolean leads() {
+        return client != null && client.group().engine().status().leading();
+    }
+
+    Optional<String> pendingGoal(GroupPlan plan) {
+        if (!plan.belongsOn(host.id())) {
+            return Optional.of("is removed").filter(goal -> node.groups().contains(plan.number));
+        }
+        if (client == null || !plan.equals(stored.get(plan.number))) {
+            return Optional.of("is open");
+        }
+        return plan.move != null
+                ? Optional.of("ends its " + plan.move + "; " + client.group().engine().explain())
+                : client.pendingGoal();
+    }
+}
