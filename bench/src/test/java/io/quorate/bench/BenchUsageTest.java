@@ -35,6 +35,11 @@ class BenchUsageTest {
                 "bench transport --batch 0",
                 "bench transport --size 1",
                 "bench transport --rounds 0",
+                "bench groups --groups 0",
+                "bench groups --groups 65537",
+                "bench groups --engines mock",
+                "bench groups --transport inmemory",
+                "bench groups --dir no/such/folder",
             })
     void wrongUsageExitsWith2AndGivesTheReason(String line) {
         Cli result = Cli.run(line.split(" "));

@@ -107,6 +107,11 @@ public final class TestDisk implements Disk {
         return operations;
     }
 
+    /** The disk as it comes back without anything that was not synced. */
+    public TestDisk afterPowerLoss() {
+        return afterCrash(Fate.LOST, new Random(0));
+    }
+
     /** The disk as it comes back. */
     TestDisk afterCrash(Fate fate, Random random) {
         TreeMap<String, Content> left = durableNames;

@@ -1,0 +1,83 @@
+package io.quorate.bench.groups;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import io.quorate.api.Bytes;
+import io.quorate.api.Decision;
+import io.quorate.cli.Cli;
+import io.quorate.server.browser.Browser;
+import io.quorate.server.browser.Tab;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.BitSet;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(300)
+class GroupsCommandTest {
+    @TempDir private Path folder;
+
+    @Test
+    void aRunReportsItsFiguresAsTextJsonAndAPage() throws Exception {
+        Path json = folder.resolve("out.json");
+        Path page = folder.resolve("out.html");
+
+        Cli bench =
+                Cli.run(
+                        "bench",
+                        "groups",
+                        "--groups=6",
+                        "--engines=raft,paxos",
+                        "--outstanding=8",
+                        "--seconds=0.2",
+                        "--warm-up=0",
+                        "--rounds=1",
+                        "--dir=" + folder,
+                        "--json=" + json,
+                        "--report=" + page);
+
+        assertThat(bench.exit()).as(bench.err()).isZero();
+        assertThat(bench.out()).contains("0 were lost");
+        JsonObject report = JsonParser.parseString(Files.readString(json)).getAsJsonObject();
+        assertThat(report.get("groupsLed").getAsInt()).isEqualTo(6);
+        assertThat(report.get("threadsPerNode").getAsInt()).isPositive();
+        assertThat(report.get("idleCoresPerNode").getAsDouble()).isNotNegative();
+        assertThat(report.get("acknowledged").getAsLong()).isGreaterThan(6);
+        assertThat(report.get("lost").getAsLong()).isZero();
+        assumeTrue(Browser.program().isPresent(), Browser.MISSING);
+        try (Browser browser = Browser.start(Files.createDirectory(folder.resolve("browser")));
+                Tab tab = browser.open(page.toUri().toString())) {
+            tab.await("document.body.dataset.shown === 'true'");
+            assertThat(tab.value("document.querySelectorAll('figure').length")).isEqualTo("4");
+            assertThat(tab.problems()).isEmpty();
+        }
+    }
+
+    @Test
+    void theAuditFindsLostAndRepeatedWrites() {
+        NumberSet set = new NumberSet();
+        set.apply(
+                IntStream.of(0, 3, 3)
+                        .mapToObj(
+                                number ->
+                                        new Decision(
+                                                1,
+                                                1,
+                                                Bytes.wrap(
+                                                        ByteBuffer.allocate(4)
+                                                                .putInt(number)
+                                                                .array())))
+                        .toList());
+        BitSet acknowledged = new BitSet();
+        IntStream.of(0, 1, 3, 4, 9).forEach(acknowledged::set);
+
+        assertThat(set.contents().countLost(acknowledged)).isEqualTo(3);
+        assertThat(set.contents().repeated()).isEqualTo(1);
+    }
+}

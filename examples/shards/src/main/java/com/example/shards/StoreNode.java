@@ -1,0 +1,114 @@
+package com.example.shards;
+
+import io.quorate.api.Member;
+import io.quorate.api.Membership;
+import io.quorate.api.MembershipChange;
+import io.quorate.api.NodeId;
+import io.quorate.api.Replica;
+import io.quorate.api.ReplicaNode;
+import io.quorate.api.TypedReplica;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
+
+/**
+ * One node of a store whose keys are spread over groups. The first five nodes found the groups;
+ * later ones start empty.
+ */
+final class StoreNode implements AutoCloseable {
+
+    static final int SHARDS = 64;
+    static final int FOUNDERS = 5;
+
+    private static final int REPLICAS = 3;
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+    private record Open(Shard state, TypedReplica<String, String> replica) {}
+
+    private final Member self;
+    private final List<Member> nodes;
+    private final ReplicaNode node;
+    private final Map<Integer, Open> shards = new ConcurrentHashMap<>();
+
+    StoreNode(NodeId id, List<Member> nodes, Path folder) throws IOException {
+        this.self = nodes.get(id.value() - 1);
+        this.nodes = nodes;
+        this.node = ReplicaNode.builder(id, nodes, folder.resolve("log")).start();
+        for (int shard : node.groups()) {
+            Shard state = new Shard();
+            shards.put(shard, new Open(state, node.open(shard, state).typed(state)));
+        }
+        // A shard that has moved away must not be founded again at the next start.
+        Path founded = folder.resolve("founded");
+        if (!Files.exists(founded)) {
+            foundShards();
+            Files.createFile(founded);
+        }
+    }
+
+    private void foundShards() {
+        for (int shard = 0; shard < SHARDS; shard++) {
+            List<Member> members = foundersOf(shard);
+            if (members.contains(self) && !shards.containsKey(shard)) {
+                Shard state = new Shard();
+                shards.put(shard, new Open(state, node.add(shard, members, state).typed(state)));
+            }
+        }
+    }
+
+    private List<Member> foundersOf(int shard) {
+        return IntStream.range(shard, shard + REPLICAS)
+                .mapToObj(i -> nodes.get(i % FOUNDERS))
+                .toList();
+    }
+
+    static int shardOf(String key) {
+        return Math.floorMod(key.hashCode(), SHARDS);
+    }
+
+    /** Sets a key. Empty if this node has no replica of its shard. */
+    Optional<CompletionStage<String>> put(String requestId, String key, String value) {
+        return Optional.ofNullable(shards.get(shardOf(key)))
+                .map(open -> open.replica.submit(requestId, key + "\n" + value));
+    }
+
+    /** Reads a key. Empty if this node has no replica of its shard. */
+    Optional<CompletionStage<String>> get(String key) {
+        return Optional.ofNullable(shards.get(shardOf(key)))
+                .map(open -> open.replica.read(() -> open.state.get(key)));
+    }
+
+    /** Takes another node's place in a shard. After a failure, call it again. */
+    synchronized void takeOver(int shard, NodeId from) {
+        if (!shards.containsKey(shard)) {
+            Shard state = new Shard();
+            shards.put(
+                    shard, new Open(state, node.join(shard, nodes, state, TIMEOUT).typed(state)));
+        }
+        Replica replica = node.replica(shard).orElseThrow();
+        Membership now = replica.engine().status().membership();
+        List<Member> next = new ArrayList<>(now.members());
+        next.removeIf(member -> member.id().equals(from) || member.id().equals(self.id()));
+        next.add(self);
+        node.changeMembers(shard, new MembershipChange(now.version(), next), TIMEOUT);
+    }
+
+    /** Deletes this node's replica of a shard that another node has taken over. */
+    synchronized void drop(int shard) {
+        shards.remove(shard);
+        node.remove(shard);
+    }
+
+    @Override
+    public void close() {
+        node.close();
+    }
+}
