@@ -73,12 +73,6 @@ final class CoreLoop<M> implements Loop<M> {
     /** How many items of the current batch have been started. */
     private int begun;
 
-    /** Whether the core has received any message from a peer's core. */
-    private boolean hasReceivedMessage;
-
-    /** Whether {@link #campaign} was called, and the election could not be started yet. */
-    private boolean campaignRequested;
-
     CoreLoop(
             EngineSpec<M> spec,
             EngineContext context,
@@ -221,7 +215,7 @@ final class CoreLoop<M> implements Loop<M> {
         onLoop(
                 () -> {
                     sleep.onRequest();
-                    campaignRequested = true;
+                    fastForward.requestCampaign();
                 });
     }
 
@@ -240,7 +234,7 @@ final class CoreLoop<M> implements Loop<M> {
                 () -> {
                     taken.run();
                     counters.add(Count.MESSAGES_RECEIVED);
-                    hasReceivedMessage = true;
+                    fastForward.onMessage();
                     sleep.onMessage();
                     step(new Input.Received<>(from, message));
                 };
@@ -383,9 +377,7 @@ final class CoreLoop<M> implements Loop<M> {
         }
         handler.run();
         outbox.introduced();
-        if (campaignRequested) {
-            fastForwardToElection();
-        }
+        campaignIfRequested();
     }
 
     private Runnable handlerOf(NodeId from, int kind, Bytes payload) {
@@ -413,22 +405,14 @@ final class CoreLoop<M> implements Loop<M> {
             handshake.onTick(board.core().membership().members(), log.durableLsn());
             step(new Input.Tick<>());
         }
-        if (campaignRequested) {
-            fastForwardToElection();
-        }
+        campaignIfRequested();
         board.invalidate();
     }
 
-    /**
-     * Delivers ticks without waiting, until the core starts an election. This is safe only before
-     * the core has received any message, because afterwards a leader's lease may rely on its
-     * election timeout.
-     */
-    private void fastForwardToElection() {
-        boolean isKnown = handshake.isKnownToMajority(board.core().membership().voters().size());
-        campaignRequested = !hasReceivedMessage && !isKnown;
-        if (!hasReceivedMessage && isKnown) {
-            fastForward.toElection(FastForward.TICKS_MAX);
+    private void campaignIfRequested() {
+        if (fastForward.isCampaignRequested()
+                && handshake.isKnownToMajority(board.core().membership().voters().size())) {
+            fastForward.campaign();
         }
     }
 

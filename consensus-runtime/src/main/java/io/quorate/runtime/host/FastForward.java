@@ -19,6 +19,8 @@ final class FastForward<M> {
     private final EffectBatch<M> effects;
     private final OpenRequests<M> requests;
     private final Loop<M> loop;
+    private boolean hasReceivedMessage;
+    private boolean isCampaignRequested;
 
     FastForward(
             ProtocolCore<M> core, EffectBatch<M> effects, OpenRequests<M> requests, Loop<M> loop) {
@@ -26,6 +28,28 @@ final class FastForward<M> {
         this.effects = effects;
         this.requests = requests;
         this.loop = loop;
+    }
+
+    void onMessage() {
+        hasReceivedMessage = true;
+    }
+
+    void requestCampaign() {
+        isCampaignRequested = true;
+    }
+
+    /**
+     * Whether a campaign is requested, and still safe: the core has received no message, and so has
+     * promised nothing.
+     */
+    boolean isCampaignRequested() {
+        return isCampaignRequested && !hasReceivedMessage;
+    }
+
+    /** Starts the election of a requested campaign. */
+    void campaign() {
+        isCampaignRequested = false;
+        toElection(TICKS_MAX);
     }
 
     /** Delivers ticks until the core starts an election, but at most {@code ticksMax}. */

@@ -71,7 +71,7 @@ final class SnapshotSender<M> {
         }
 
         boolean isTimedOut(long nowNanos, boolean mayBeOldPeer) {
-            return lastWindowRequested && mayBeOldPeer
+            return (lastWindowRequested && mayBeOldPeer)
                     ? timer.silentNanos(nowNanos) > INSTALL_NANOS
                     : timer.isTimedOut(nowNanos);
         }

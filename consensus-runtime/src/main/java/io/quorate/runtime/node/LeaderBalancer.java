@@ -6,9 +6,9 @@ import io.quorate.api.NodeId;
 import io.quorate.runtime.host.HostedReplica;
 import java.util.ArrayDeque;
 import java.util.BitSet;
-import java.util.Collections;
 import java.util.Comparator;
-import java.util.IdentityHashMap;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -39,7 +39,7 @@ final class LeaderBalancer {
     private final WakeWindow window;
     private final BooleanSupplier isOn;
     private final ArrayDeque<Transfer> planned = new ArrayDeque<>();
-    private final Map<HostedGroup, Long> failedNanos = new IdentityHashMap<>();
+    private final Map<HostedGroup, Long> failedNanos = new HashMap<>();
     private int inFlight;
 
     /** The numbers of the groups that this node leads. */
@@ -112,7 +112,7 @@ final class LeaderBalancer {
                                                         > 2 * node.timeoutNanos())
                         .sorted(Comparator.comparingInt(PeerNode::leading))
                         .toList();
-        Set<HostedGroup> taken = Collections.newSetFromMap(new IdentityHashMap<>());
+        Set<HostedGroup> taken = new HashSet<>();
         for (PeerNode peer : peers) {
             if (leading - taken.size() - peer.leading() < 2) {
                 break;

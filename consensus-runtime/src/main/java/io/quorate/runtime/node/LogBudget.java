@@ -5,9 +5,9 @@ import io.quorate.api.EngineStatus;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.host.HostedReplica;
-import java.util.Collections;
 import java.util.Comparator;
-import java.util.IdentityHashMap;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -38,10 +38,10 @@ final class LogBudget {
     private final IntFunction<@Nullable HostedGroup> groups;
     private final GroupChanges.Watch watch;
 
-    private final Set<HostedGroup> compacting = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final Set<HostedGroup> compacting = new HashSet<>();
 
     /** The position at which each group was last compacted. */
-    private final Map<HostedGroup, Long> compactedAt = new IdentityHashMap<>();
+    private final Map<HostedGroup, Long> compactedAt = new HashMap<>();
 
     /** The last known weight of each open group, by its number, and their sum. */
     private final Map<Integer, Weighed> weights = new TreeMap<>();

@@ -8,7 +8,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.IdentityHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -55,7 +55,7 @@ final class WakeScheduler {
     }
 
     private final SharedParts node;
-    private final Map<HostedGroup, Trouble> troubles = new IdentityHashMap<>();
+    private final Map<HostedGroup, Trouble> troubles = new HashMap<>();
     private final Map<Integer, HostedGroup> groups;
     private final GroupChanges.Watch watch;
     private final WakeWindow window;

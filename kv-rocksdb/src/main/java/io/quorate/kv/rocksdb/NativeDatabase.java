@@ -120,11 +120,8 @@ final class NativeDatabase {
         List<ColumnFamilyHandle> handles = new ArrayList<>();
         @Nullable RocksDB db = null;
         try {
-            List<ColumnFamilyDescriptor> families = new ArrayList<>();
-            families.add(descriptor(RocksDB.DEFAULT_COLUMN_FAMILY, options));
-            for (byte[] name : create ? List.<byte[]>of() : others(directory)) {
-                families.add(descriptor(name, options));
-            }
+            List<ColumnFamilyDescriptor> families =
+                    FamilyDescriptors.of(directory, create, options);
             db = opening.open(options.database(), directory.toString(), families, handles);
             return new NativeDatabase(directory, options, db, handles);
         } catch (RocksDBException e) {
@@ -142,23 +139,6 @@ final class NativeDatabase {
                     ? RocksErrors.of(directory, "cannot be created", e)
                     : RocksErrors.ofStoredFiles(directory, "cannot be opened", e);
         }
-    }
-
-    private static List<byte[]> others(Path directory) throws RocksDBException {
-        String system = new String(RocksDB.DEFAULT_COLUMN_FAMILY, StandardCharsets.UTF_8);
-        List<byte[]> names = new ArrayList<>();
-        try (Options listing = new Options()) {
-            for (byte[] name : RocksDB.listColumnFamilies(listing, directory.toString())) {
-                if (!new String(name, StandardCharsets.UTF_8).equals(system)) {
-                    names.add(name);
-                }
-            }
-        }
-        return names;
-    }
-
-    private static ColumnFamilyDescriptor descriptor(byte[] name, NativeOptions options) {
-        return new ColumnFamilyDescriptor(name, options.family());
     }
 
     Path directory() {
