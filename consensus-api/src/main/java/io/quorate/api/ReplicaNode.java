@@ -88,13 +88,15 @@ public final class ReplicaNode implements AutoCloseable {
 
     /**
      * Creates this node's replica of a new group, durably, and opens it. Call it on each member,
-     * with the same members and engine. If the node stores that group already, this opens it.
+     * with the same members and engine. If the node stores that group already, this opens it. After
+     * a {@link #remove}, it creates another group, even if the first lives on at other nodes; see
+     * {@link #hasHosted}.
      *
      * @param group from 0 to {@link #GROUP_MAX}
      * @param members the members that the group begins with, including this node
      * @param engine the engine that the group begins with
      * @param settings the group's settings for that engine, which are stored with it, and override
-     *     the node's
+     *     the node's. For a stored group they replace the stored ones, unless they are empty
      */
     public Replica add(
             int group,
@@ -171,11 +173,14 @@ public final class ReplicaNode implements AutoCloseable {
 
     private void awaitCatchUp(
             int group, Replica replica, long position, long deadline, Duration timeout) {
-        for (Open joining = open.get(group);
-                joining != null
-                        && (joining.group.isJoining()
-                                || replica.engine().status().applied() < position);
-                joining = open.get(group)) {
+        while (true) {
+            Open joining = open.get(group);
+            if (joining == null) {
+                throw new ConsensusError.Closed().asException();
+            }
+            if (!joining.group.isJoining() && replica.engine().status().applied() >= position) {
+                return;
+            }
             Optional<ConsensusError> failure = replica.failure();
             if (failure.isPresent()) {
                 throw failure.get().asException();
@@ -271,6 +276,14 @@ public final class ReplicaNode implements AutoCloseable {
     /** The numbers of the groups that this node stores, whether they are open or not. */
     public SortedSet<Integer> groups() {
         return node.groups();
+    }
+
+    /**
+     * Whether this node stores a group with this number, or ever has. Ask before you repeat an
+     * {@link #add} at a start: the group may have moved away since.
+     */
+    public boolean hasHosted(int group) {
+        return node.hasHosted(group);
     }
 
     /**

@@ -93,6 +93,8 @@ public interface ReplicaRuntime {
 
         SortedSet<Integer> groups();
 
+        boolean hasHosted(int group);
+
         NodeStatus status();
 
         List<PeerLink> links();

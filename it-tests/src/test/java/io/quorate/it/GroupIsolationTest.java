@@ -3,12 +3,14 @@ package io.quorate.it;
 import static io.quorate.it.NodeCluster.join;
 import static io.quorate.testkit.transport.TransportRig.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Codec;
 import io.quorate.api.NodeLimits;
 import io.quorate.api.ProposalResult;
 import io.quorate.api.Replica;
+import io.quorate.api.ReplicaNode;
 import io.quorate.api.TypedStateMachine;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -37,13 +39,19 @@ class GroupIsolationTest {
     private static final Codec<Bytes> VERBATIM = Codec.of(Bytes::toByteArray, Bytes::wrap);
     private static final Bytes LARGE = Bytes.wrap(new byte[MIB / 4]);
 
-    /** Keeps nothing, and runs an action for each command. */
+    /** Keeps nothing, and runs an action for each command and each snapshot that it loads. */
     private static final class Sink extends TypedStateMachine<Bytes, Bytes> {
         private final Runnable action;
+        private final Runnable onSave;
 
         Sink(Runnable action) {
+            this(action, () -> {});
+        }
+
+        Sink(Runnable action, Runnable onSave) {
             super(VERBATIM, VERBATIM);
             this.action = action;
+            this.onSave = onSave;
         }
 
         @Override
@@ -53,10 +61,14 @@ class GroupIsolationTest {
         }
 
         @Override
-        protected void save(DataOutputStream out) {}
+        protected void save(DataOutputStream out) {
+            onSave.run();
+        }
 
         @Override
-        protected void load(DataInputStream in) {}
+        protected void load(DataInputStream in) {
+            action.run();
+        }
     }
 
     @TempDir Path folder;
@@ -134,6 +146,109 @@ class GroupIsolationTest {
         gate.complete(null);
         results.forEach(NodeCluster::join);
         await("the memory to be free", () -> cluster.node(1).status().requestBytes() == 0);
+    }
+
+    @Test
+    void aBlockedQueryHoldsUpNoOtherGroup() throws IOException {
+        cluster = new NodeCluster(folder, 3, "inmemory", builder -> builder);
+        IntStream.range(0, 6).forEach(group -> cluster.add(group, "raft", 1, 2, 3));
+        CompletableFuture<Void> gate = new CompletableFuture<>();
+        CompletableFuture<Void> entered = new CompletableFuture<>();
+
+        CompletionStage<Void> read =
+                cluster.replica(1, 0)
+                        .read(
+                                () -> {
+                                    entered.complete(null);
+                                    return gate.join();
+                                });
+
+        entered.join();
+        IntStream.range(1, 6).forEach(group -> join(cluster.submit(1, group, "a")));
+        gate.complete(null);
+        join(read);
+    }
+
+    @Test
+    void blockedSnapshotsHoldUpNoOtherGroups() throws IOException {
+        cluster = new NodeCluster(folder, 1, "inmemory", builder -> builder);
+        CompletableFuture<Void> gate = new CompletableFuture<>();
+        AtomicInteger saving = new AtomicInteger();
+        for (int group = 0; group < 4; group++) {
+            Replica blocked =
+                    cluster.node(1)
+                            .add(
+                                    group,
+                                    cluster.members(1),
+                                    new Sink(
+                                            () -> {},
+                                            () -> {
+                                                saving.incrementAndGet();
+                                                gate.join();
+                                            }));
+            join(blocked.submit(LARGE));
+            blocked.engine().snapshot();
+        }
+        await("all permits to be taken", () -> saving.get() == 4);
+        cluster.add(4, "raft", 1);
+        join(cluster.submit(1, 4, "a"));
+
+        assertThat(join(cluster.replica(1, 4).engine().snapshot())).isPositive();
+        gate.complete(null);
+    }
+
+    @Test
+    void aNodeGetsNoLeadershipsOfGroupsWhoseStateMachinesAreStuck() throws IOException {
+        cluster = new NodeCluster(folder, 3, "inmemory", builder -> builder);
+        cluster.stop(3);
+        for (int group = 0; group < 12; group++) {
+            for (int id = 1; id <= 2; id++) {
+                cluster.node(id).add(group, cluster.members(1, 2, 3), new Sink(() -> {}));
+            }
+        }
+        IntStream.range(0, 12)
+                .mapToObj(group -> cluster.replica(1, group).submit(Bytes.utf8("a")))
+                .toList()
+                .forEach(NodeCluster::join);
+        CompletableFuture<Void> gate = new CompletableFuture<>();
+
+        ReplicaNode third = cluster.start(3);
+        IntStream.range(0, 12)
+                .forEach(
+                        group ->
+                                third.add(
+                                        group,
+                                        cluster.members(1, 2, 3),
+                                        new Sink(group < 6 ? gate::join : () -> {})));
+
+        try {
+            await("node 3 to get leaderships", () -> third.status().leading() >= 2);
+            cluster.awaitSleep();
+
+            assertThat(IntStream.range(0, 6).map(cluster::leader)).doesNotContain(3);
+        } finally {
+            gate.complete(null);
+        }
+    }
+
+    @Test
+    void aGroupWhoseStateFailsToLoadCanBeOpenedAgain() throws IOException {
+        cluster = new NodeCluster(folder, 1, "inmemory", builder -> builder);
+        cluster.add(0, "raft", 1);
+        join(cluster.submit(1, 0, "a"));
+        join(cluster.replica(1, 0).engine().snapshot());
+        cluster.replica(1, 0).close();
+        Sink broken =
+                new Sink(
+                        () -> {
+                            throw new NoClassDefFoundError("missing on purpose");
+                        });
+
+        assertThatThrownBy(() -> cluster.node(1).open(0, broken))
+                .hasStackTraceContaining("missing on purpose");
+
+        cluster.node(1).open(0, cluster.newJournal(1, 0));
+        assertThat(cluster.commandsAt(1, 0)).containsExactly("a");
     }
 
     @Test

@@ -84,6 +84,7 @@ class GroupsTest {
         cluster.stop(2);
 
         assertThat(cluster.start(2).groups()).isEmpty();
+        assertThat(IntStream.of(4, 5, 6).filter(cluster.node(2)::hasHosted)).containsExactly(5);
         cluster.add(5, engine, 1, 2, 3);
 
         assertThat(join(cluster.submit(2, 5, "new"))).isEqualTo("1");
@@ -332,27 +333,31 @@ class GroupsTest {
         cluster.add(2, "raft", 1);
         cluster.replica(1, 2).close();
         ReplicaNode node = cluster.node(1);
+        Journal used = new Journal();
+        used.skipTo(9);
         List<Member> own = cluster.members(1);
         List<Member> misplaced = List.of(own.get(0), Member.voter(NodeId.of(2), "elsewhere:1"));
 
         Map<String, Runnable> calls =
                 Map.of(
-                        "from 0 to 65535", () -> node.add(-1, own, new Journal()),
-                        "is open", () -> node.add(1, own, new Journal()),
+                        "from 0 to 65535",
+                        () -> node.add(-1, own, new Journal()),
+                        "is open",
+                        () -> node.add(1, own, new Journal()),
                         "began with other members",
-                                () -> node.add(2, cluster.members(1, 2), new Journal()),
-                        "does not store group 3", () -> node.open(3, new Journal()),
-                        "no engine 'zab'", () -> node.add(3, own, new Journal(), "zab", Map.of()),
+                        () -> node.add(2, cluster.members(1, 2), new Journal()),
+                        "does not store group 3",
+                        () -> node.open(3, new Journal()),
+                        "no engine 'zab'",
+                        () -> node.add(3, own, new Journal(), "zab", Map.of()),
                         "kept_entrys",
-                                () ->
-                                        node.add(
-                                                3,
-                                                own,
-                                                new Journal(),
-                                                "raft",
-                                                Map.of("kept_entrys", "1")),
-                        "names the same node", () -> node.add(3, misplaced, new Journal()),
-                        "member", () -> node.add(3, cluster.members(2), new Journal()));
+                        () -> node.add(3, own, new Journal(), "raft", Map.of("kept_entrys", "1")),
+                        "an empty one of its own",
+                        () -> node.add(3, own, used),
+                        "names the same node",
+                        () -> node.add(3, misplaced, new Journal()),
+                        "member",
+                        () -> node.add(3, cluster.members(2), new Journal()));
 
         calls.forEach(
                 (text, call) ->

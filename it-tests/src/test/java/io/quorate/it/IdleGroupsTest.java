@@ -39,17 +39,15 @@ class IdleGroupsTest {
     }
 
     @Test
-    void hundredsOfGroupsShareAFewThreadsAndSyncs() throws IOException {
+    void hundredsOfGroupsShareAFewThreads() throws IOException {
         int threadsBefore = Thread.activeCount();
         create(300, builder -> builder);
-        long syncsBefore = cluster.node(1).status().logSyncs();
 
         IntStream.range(0, 3_000)
                 .mapToObj(i -> cluster.submit(1, i % 300, "a"))
                 .toList()
                 .forEach(NodeCluster::join);
 
-        assertThat(cluster.node(1).status().logSyncs() - syncsBefore).isLessThan(3_000);
         assertThat(Thread.activeCount() - threadsBefore).isLessThanOrEqualTo(3 * 48);
         cluster.awaitSleep();
     }

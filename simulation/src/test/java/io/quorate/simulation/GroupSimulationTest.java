@@ -81,7 +81,7 @@ class GroupSimulationTest {
                 new PlantedMistake(
                         "a stale read does not count the sleep",
                         "host/GroupSleep",
-                        "return slept.tighten(stale, clock.nanoTime());",
+                        "return slept.tighten(stale, awakeTicks);",
                         "return stale;"),
                 new PlantedMistake(
                         "a follower sleeps although it is behind",

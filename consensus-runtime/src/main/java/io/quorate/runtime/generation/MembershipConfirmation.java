@@ -6,6 +6,7 @@ import io.quorate.api.EngineStatus;
 import io.quorate.api.Membership;
 import io.quorate.api.MembershipChange;
 import io.quorate.runtime.host.Lanes;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -33,7 +34,10 @@ final class MembershipConfirmation {
         this.lanes = lanes;
     }
 
-    CompletionStage<Membership> of(MembershipChange change) {
+    /**
+     * @param pending holds the outcome until it is complete, for an owner that closes the lanes
+     */
+    CompletionStage<Membership> of(MembershipChange change, Set<CompletableFuture<?>> pending) {
         long expected = change.expectedVersion() - running.generation().versions();
         if (expected < 0) {
             long actual = running.status().membership().version();
@@ -47,6 +51,8 @@ final class MembershipConfirmation {
                             .asException());
         }
         CompletableFuture<Membership> outcome = new CompletableFuture<>();
+        pending.add(outcome);
+        outcome.whenComplete((members, failure) -> pending.remove(outcome));
         running.engine()
                 .changeMembership(new MembershipChange(expected, change.members(), change.forced()))
                 .whenComplete(

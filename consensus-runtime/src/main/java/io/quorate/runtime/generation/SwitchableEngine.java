@@ -26,9 +26,9 @@ import io.quorate.runtime.support.IdleStatus;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,10 +54,10 @@ public final class SwitchableEngine implements ConsensusEngine {
     private final ChangeRequests changes;
     private final EventRelay events = new EventRelay();
 
-    /** The final counters of engines that no longer serve. Guarded by itself. */
-    private final TreeMap<String, Long> retiredCounters = new TreeMap<>();
+    private final CounterSums counters = new CounterSums();
 
     private final StartGate gate;
+    private final Set<CompletableFuture<?>> memberChanges = ConcurrentHashMap.newKeySet();
 
     private volatile @Nullable RunningGeneration serving;
     private volatile ChangeStep step = ChangeStep.NONE;
@@ -247,7 +247,7 @@ public final class SwitchableEngine implements ConsensusEngine {
         RunningGeneration running = serving;
         return running == null || failure != null
                 ? CompletableFuture.failedStage(whyIdle().asException())
-                : new MembershipConfirmation(running, lanes).of(change);
+                : new MembershipConfirmation(running, lanes).of(change, memberChanges);
     }
 
     @Override
@@ -325,18 +325,7 @@ public final class SwitchableEngine implements ConsensusEngine {
     /** The sums of the counters of all generations since this node started. */
     @Override
     public SortedMap<String, Long> counters() {
-        TreeMap<String, Long> sums;
-        RunningGeneration running;
-        synchronized (retiredCounters) {
-            sums = new TreeMap<>(retiredCounters);
-            running = serving;
-        }
-        if (running != null) {
-            running.engine()
-                    .counters()
-                    .forEach((name, count) -> sums.merge(name, count, Long::sum));
-        }
-        return sums;
+        return counters.sums();
     }
 
     @Override
@@ -357,6 +346,8 @@ public final class SwitchableEngine implements ConsensusEngine {
         succession.close();
         catchUp.close();
         changes.close("the node was closed");
+        ConsensusError unknown = new ConsensusError.LeadershipLost("the node was closed");
+        memberChanges.forEach(outcome -> outcome.completeExceptionally(unknown.asException()));
     }
 
     private ConsensusError whyIdle() {
@@ -460,15 +451,8 @@ public final class SwitchableEngine implements ConsensusEngine {
         public void onServing(RunningGeneration running) {
             RunningGeneration before = serving;
             step = currentStep();
-            synchronized (retiredCounters) {
-                if (before != null) {
-                    before.engine()
-                            .counters()
-                            .forEach(
-                                    (name, count) -> retiredCounters.merge(name, count, Long::sum));
-                }
-                serving = running;
-            }
+            counters.onServing(running.engine());
+            serving = running;
             if (before != null) {
                 publishEvent(EngineEvent.Kind.PROTOCOL, "served by " + running.generation());
                 catchUp.announce(running.generation());

@@ -256,7 +256,7 @@ final class GroupSleep<M> implements Sleep, HostedReplica {
     @Override
     public ReadMode adjust(ReadMode mode) {
         if (mode instanceof ReadMode.Stale stale) {
-            return slept.tighten(stale, clock.nanoTime());
+            return slept.tighten(stale, awakeTicks);
         }
         return mode instanceof ReadMode.Lease && awakeTicks < core.electionTicks()
                 ? ReadMode.LINEARIZABLE

@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The memory that the groups of a node share. A share may grow only while it is smaller than the
- * memory that is still free. So one group takes at most half, {@code n} groups take equal parts,
+ * memory that is still free. So one share takes at most half, {@code n} shares take equal parts,
  * and a newcomer always finds some. Thread-safe.
  */
 public final class MemoryBudget {

@@ -8,9 +8,14 @@ import java.util.Objects;
  */
 final class Permits {
     private final LinkedHashMap<Holder, Runnable> waiting = new LinkedHashMap<>();
+    private final boolean isShared;
     private int free;
 
+    /**
+     * @param count 1 for a replica that has its node to itself
+     */
     Permits(int count) {
+        this.isShared = count > 1;
         this.free = count;
     }
 
@@ -18,6 +23,11 @@ final class Permits {
     final class Holder {
         private volatile boolean isHeld;
         private boolean isClosed;
+
+        /** Whether other replicas may wait for this permit. */
+        boolean isShared() {
+            return isShared;
+        }
 
         /** Takes a permit if it has none and one is free, and returns whether it has one. */
         boolean tryAcquire() {

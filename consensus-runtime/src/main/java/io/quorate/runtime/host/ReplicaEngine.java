@@ -128,6 +128,9 @@ public final class ReplicaEngine<M> implements ConsensusEngine {
             ConsensusError error = new ConsensusError.InvariantBroken(e.toString());
             failAtStart(error);
             throw new ConsensusException(error, e);
+        } catch (Error e) {
+            failAtStart(new ConsensusError.InvariantBroken(e.toString()));
+            throw e;
         }
         context.transport().listen(context.group(), EnvelopeListener.prompt(this::onEnvelope));
     }

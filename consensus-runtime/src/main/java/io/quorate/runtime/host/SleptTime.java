@@ -15,8 +15,6 @@ final class SleptTime {
     /** The sleep since the last contact that is known to have come after all earlier sleep. */
     private long sleptNanos;
 
-    private long wokeNanos;
-
     SleptTime(long tickNanos) {
         this.tickNanos = tickNanos;
     }
@@ -32,16 +30,15 @@ final class SleptTime {
 
     void onAwake(long sinceNanos, long nowNanos) {
         sleptNanos += nowNanos - sinceNanos;
-        wokeNanos = nowNanos;
     }
 
     /**
      * A mode that the core serves only if the state is within the bound: even if its last contact
      * came before the sleep, or because it came after it.
      */
-    ReadMode tighten(ReadMode.Stale stale, long nowNanos) {
+    ReadMode tighten(ReadMode.Stale stale, long awakeTicks) {
         Duration despiteSleep = stale.bound().minusNanos(sleptNanos);
-        Duration sinceWaking = Duration.ofNanos(nowNanos - wokeNanos - 2 * tickNanos);
+        Duration sinceWaking = Duration.ofNanos((awakeTicks - 1) * tickNanos);
         Duration bound =
                 Collections.min(
                         List.of(

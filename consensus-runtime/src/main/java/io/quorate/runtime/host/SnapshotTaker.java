@@ -18,6 +18,7 @@ import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class SnapshotTaker {
 
     private static final int BUFFER_BYTES = 1 << 13;
+    private static final long PREPARE_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
 
     /** Callbacks to the replica. */
     interface Host {
@@ -63,6 +65,10 @@ final class SnapshotTaker {
     private volatile long writtenBytes;
 
     private volatile @Nullable StateSnapshot held;
+
+    /** Identifies the attempt that holds the permit, until the state is captured. */
+    private volatile @Nullable Object preparing;
+
     private volatile boolean closed;
 
     SnapshotTaker(
@@ -124,8 +130,32 @@ final class SnapshotTaker {
      * Asks on the apply lane, so that a state machine that is far behind holds no permit meanwhile.
      */
     private void prepareWithPermit() {
-        if (permit.acquireOrQueue(() -> lanes.apply(this::prepare))) {
+        Runnable granted =
+                () -> {
+                    limitPermit();
+                    lanes.apply(this::prepare);
+                };
+        if (permit.acquireOrQueue(granted)) {
+            limitPermit();
             prepare();
+        }
+    }
+
+    /**
+     * Passes the permit on if the state machine blocks, so that the other groups can still take
+     * snapshots.
+     */
+    private void limitPermit() {
+        if (permit.isShared()) {
+            Object attempt = new Object();
+            preparing = attempt;
+            lanes.loopAfter(
+                    PREPARE_NANOS_MAX,
+                    () -> {
+                        if (attempt.equals(preparing)) {
+                            permit.release();
+                        }
+                    });
         }
     }
 
@@ -133,6 +163,7 @@ final class SnapshotTaker {
         Attempt.run(
                 () -> {
                     StateSnapshot prepared = stateMachine.prepareSnapshot();
+                    preparing = null;
                     held = prepared;
                     host.onLoop(() -> prepared(prepared));
                 },

@@ -1,9 +1,11 @@
 package io.quorate.runtime.node;
 
+import io.quorate.api.ConsensusError;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import java.util.List;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,18 +28,19 @@ final class Admission {
     private final int group;
     private final Catalog catalog;
     private final PeerNodes peers;
-    private final List<Member> founders;
+    private final Founding founding;
     private volatile Lineage lineage;
     private volatile boolean hasMet;
     private volatile long joinedAt;
 
     private volatile boolean hasWarned;
+    private volatile boolean isClosed;
 
     Admission(StoredReplica replica, Catalog catalog, PeerNodes peers) {
         this.group = replica.group();
         this.catalog = catalog;
         this.peers = peers;
-        this.founders = replica.founding().members();
+        this.founding = replica.founding();
         this.lineage = replica.lineage();
         this.hasMet = replica.hasMet();
         this.joinedAt = replica.joinedAt();
@@ -56,6 +59,7 @@ final class Admission {
     }
 
     private boolean isEstablished() {
+        List<Member> founders = founding.members();
         return founders.stream().filter(founder -> peers.knowsThisBoot(founder.id())).count()
                 >= founders.size() / 2;
     }
@@ -78,7 +82,7 @@ final class Admission {
                 && theirs.founders() == lineage.founders()
                 && theirs.life() >= lineage.life()
                 && isEstablished()) {
-            catalog.update(group, replica -> replica.havingMet(theirs));
+            store(replica -> replica.havingMet(theirs));
             lineage = theirs;
             hasMet = true;
         }
@@ -96,19 +100,47 @@ final class Admission {
                     peers.self(),
                     group,
                     from,
-                    isLater
-                            ? "was removed there and added again; do the same here, or else remove that node from the members and let it join"
-                            : "began with other members or another engine; add it with the same ones on all members");
+                    isLater ? describeLaterLife(from) : describeOtherFounders());
         }
         return false;
+    }
+
+    private static String describeLaterLife(NodeId from) {
+        return "was removed and added again there. If this group should go on, take node "
+                + from
+                + " out of its members, and let that node remove it and join. Only if it was meant to end, remove it here too, which deletes its data";
+    }
+
+    private String describeOtherFounders() {
+        return "did not begin as here, with the engine "
+                + founding.engine()
+                + " and the members "
+                + founding.members().stream().map(Member::id).toList()
+                + ". These are two groups, with separate data. Remove the wrong one; a founder then adds it like the others, and any other node joins";
     }
 
     /** Whether the replica has joined, and has not applied the position at which it did. */
     boolean isJoining(LongSupplier applied) {
         if (joinedAt > 0 && applied.getAsLong() >= joinedAt) {
-            catalog.update(group, StoredReplica::caughtUp);
+            store(StoredReplica::caughtUp);
             joinedAt = 0;
         }
         return joinedAt > 0;
+    }
+
+    /** A delivery that outlives its replica must not change a later group with the same number. */
+    private void store(UnaryOperator<StoredReplica> change) {
+        catalog.update(
+                group,
+                replica -> {
+                    if (isClosed) {
+                        throw new ConsensusError.Closed().asException();
+                    }
+                    return change.apply(replica);
+                });
+    }
+
+    void close() {
+        isClosed = true;
     }
 }

@@ -8,7 +8,8 @@ import io.quorate.runtime.Invariant;
 import io.quorate.runtime.storage.SharedStorage;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeSet;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -33,6 +34,9 @@ final class Catalog {
     private long rewrittenFrom;
 
     private long rewrittenTo;
+
+    /** The logs that no entry names any more. They are freed once that is durable. */
+    private final Set<Integer> dropped = new ConcurrentSkipListSet<>();
 
     /** Reads the catalog, and frees the logs that a crash has left without an entry. */
     Catalog(SharedStorage storage, Consumer<ConsensusError> onFailure) {
@@ -83,6 +87,10 @@ final class Catalog {
         return contents.next(group, founders);
     }
 
+    synchronized boolean hasHad(int group) {
+        return contents.hasHad(group);
+    }
+
     /** Stores a new replica with an empty log. */
     void add(int group, Lineage lineage, boolean hasMet, long joinedAt, Founding founding) {
         Map<Integer, Integer> logs = Map.of(group, storage.allocate(founding.engine()));
@@ -103,15 +111,41 @@ final class Catalog {
         }
     }
 
-    /** Removes a closed group durably, and then frees its logs. */
+    /**
+     * Removes a closed group durably if it is stored, and then frees its logs. After a failure,
+     * call it again.
+     */
     void remove(int group) {
-        StoredReplica removed;
         synchronized (this) {
-            removed = get(group);
-            append(CatalogContents.remove(group, removed.lineage()));
+            StoredReplica removed = contents.get(group);
+            if (removed != null) {
+                append(CatalogContents.remove(group, removed.lineage()));
+                dropped.addAll(removed.logs().values());
+            }
         }
+        freeDropped();
+    }
+
+    /** As {@link #remove}, for one closed log of a group. */
+    void removeLog(int group, int name) {
+        synchronized (this) {
+            Integer stored = get(group).logs().get(name);
+            if (stored != null) {
+                update(group, replica -> replica.withoutLog(name));
+                dropped.add(stored);
+            }
+        }
+        freeDropped();
+    }
+
+    private void freeDropped() {
+        List<Integer> logs = List.copyOf(dropped);
         awaitDurable();
-        new TreeSet<>(removed.logs().values()).forEach(storage::destroy);
+        for (int each : logs) {
+            if (dropped.remove(each)) {
+                storage.destroy(each);
+            }
+        }
     }
 
     /** Blocks until all changes so far are durable. */

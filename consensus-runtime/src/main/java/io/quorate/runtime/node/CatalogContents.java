@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +29,7 @@ final class CatalogContents {
     private final Map<Integer, StoredReplica> replicas = new ConcurrentHashMap<>();
 
     /** The last life that is over. */
-    private final Map<Founded, Integer> lives =
+    private final SortedMap<Founded, Integer> lives =
             new TreeMap<>(
                     Comparator.comparingInt(Founded::group).thenComparingLong(Founded::founders));
 
@@ -38,6 +39,15 @@ final class CatalogContents {
 
     Collection<StoredReplica> all() {
         return replicas.values();
+    }
+
+    /** Whether a group with this number is stored, or ever was. */
+    boolean hasHad(int group) {
+        return replicas.containsKey(group)
+                || !lives.subMap(
+                                new Founded(group, Long.MIN_VALUE),
+                                new Founded(group + 1, Long.MIN_VALUE))
+                        .isEmpty();
     }
 
     /** The number of records that {@link #records} returns. */

@@ -50,6 +50,9 @@ public final class GroupNode implements ReplicaRuntime.Node {
     /** The groups that are being added, opened, joined or removed. Guarded by this. */
     private final Set<Integer> changing = new HashSet<>();
 
+    /** The last repair of each group's snapshot, for which a caller may wait. */
+    private final Map<Integer, CompletableFuture<Void>> snapshotRepairs = new ConcurrentHashMap<>();
+
     private volatile @Nullable ConsensusError failure;
 
     /** Guarded by this. */
@@ -98,7 +101,7 @@ public final class GroupNode implements ReplicaRuntime.Node {
             started.repair.start();
             transport.start();
             return started;
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             started.node.control().close();
             started.repair.close();
             throw e;
@@ -121,6 +124,14 @@ public final class GroupNode implements ReplicaRuntime.Node {
                     StoredReplica stored = node.catalog().contents().get(group);
                     if (stored == null) {
                         requireKnownAddresses(members);
+                        if (state.lastApplied() != 0) {
+                            throw invalid(
+                                    "group "
+                                            + group
+                                            + " is new, but its state machine is at position "
+                                            + state.lastApplied()
+                                            + "; give each group an empty one of its own");
+                        }
                         // A sole voter decides without meeting anybody.
                         boolean decidesAlone =
                                 Membership.initial(members).voters().equals(List.of(node.self()));
@@ -132,7 +143,13 @@ public final class GroupNode implements ReplicaRuntime.Node {
                                         0,
                                         founding);
                     } else if (stored.lineage().founders() == founders) {
-                        node.catalog().update(group, replica -> replica.withSettings(ofGroup));
+                        node.catalog()
+                                .update(
+                                        group,
+                                        replica ->
+                                                ofGroup.isEmpty()
+                                                        ? replica
+                                                        : replica.withSettings(ofGroup));
                     } else {
                         throw invalid(
                                 "this node stores a group "
@@ -189,10 +206,32 @@ public final class GroupNode implements ReplicaRuntime.Node {
 
     @Override
     public Optional<CompletableFuture<Void>> repairSnapshot(int group) {
-        return node.plan().storageSettings().bool(WalStorageProvider.REPAIR)
-                ? Optional.ofNullable(node.catalog().contents().get(group))
-                        .flatMap(repair::repairSnapshot)
-                : Optional.empty();
+        return changing(
+                group,
+                () -> {
+                    Optional<CompletableFuture<Void>> started =
+                            Optional.ofNullable(node.catalog().contents().get(group))
+                                    .filter(
+                                            replica ->
+                                                    node.plan()
+                                                            .storageSettings()
+                                                            .bool(WalStorageProvider.REPAIR))
+                                    .flatMap(repair::repairSnapshot);
+                    failRepair(group, invalid("another thread is opening group " + group));
+                    started.ifPresent(fetched -> snapshotRepairs.put(group, fetched));
+                    return started;
+                });
+    }
+
+    private void failRepair(int group, ConsensusException why) {
+        CompletableFuture<Void> fetched = snapshotRepairs.remove(group);
+        if (fetched != null) {
+            fetched.completeExceptionally(why);
+        }
+    }
+
+    private void failRepairs(ConsensusError why) {
+        snapshotRepairs.keySet().forEach(group -> failRepair(group, why.asException()));
     }
 
     @Override
@@ -261,11 +300,9 @@ public final class GroupNode implements ReplicaRuntime.Node {
         changing(
                 group,
                 () -> {
-                    boolean isStored = node.catalog().contents().get(group) != null;
-                    if (isStored) {
-                        node.catalog().remove(group);
-                    }
-                    return isStored;
+                    node.catalog().remove(group);
+                    failRepair(group, invalid("group " + group + " was removed"));
+                    return true;
                 });
     }
 
@@ -309,6 +346,11 @@ public final class GroupNode implements ReplicaRuntime.Node {
                 node.catalog().contents().all().stream()
                         .map(StoredReplica::group)
                         .collect(Collectors.toCollection(TreeSet::new)));
+    }
+
+    @Override
+    public boolean hasHosted(int group) {
+        return node.catalog().hasHad(group);
     }
 
     @Override
@@ -359,6 +401,7 @@ public final class GroupNode implements ReplicaRuntime.Node {
         LOG.error(
                 "node {} stops, and a restart repairs what it can: {}", node.self(), why.message());
         loop.stop();
+        failRepairs(why);
         node.control()
                 .background(() -> List.copyOf(open.values()).forEach(group -> group.fail(why)));
     }
@@ -371,6 +414,7 @@ public final class GroupNode implements ReplicaRuntime.Node {
         loop.stop();
         node.control().close();
         loop.close();
+        failRepairs(new ConsensusError.Closed());
         try {
             List.copyOf(open.values()).forEach(HostedGroup::close);
         } finally {

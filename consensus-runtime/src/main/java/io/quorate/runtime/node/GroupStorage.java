@@ -46,12 +46,7 @@ final class GroupStorage implements HostedStorage {
 
     @Override
     public synchronized void destroy(int log) {
-        Integer stored = replica().logs().get(log);
-        if (stored != null) {
-            catalog.update(group, replica -> replica.withoutLog(log));
-            catalog.awaitDurable();
-            storage.destroy(stored);
-        }
+        catalog.removeLog(replica().group(), log);
     }
 
     /** The space that the group's records take in the log. */

@@ -85,7 +85,7 @@ final class HostedGroup implements ReplicaRuntime.Group {
         try {
             engine.start();
             sessions.start(engine);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             close();
             throw e;
         }
@@ -175,6 +175,7 @@ final class HostedGroup implements ReplicaRuntime.Group {
                 }
             }
         } finally {
+            admission.close();
             transport.close();
             storage.close();
             onClosed.accept(this);

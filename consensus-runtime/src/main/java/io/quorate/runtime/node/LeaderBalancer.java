@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -31,6 +32,9 @@ final class LeaderBalancer {
     /** A voter that lacks more positions than this would keep the clients waiting. */
     private static final int LAG_MAX = 1_024;
 
+    /** A node on which more groups lag than this takes no leaderships at all. */
+    private static final int LAGGING_MAX = 256;
+
     private record Transfer(HostedGroup group, NodeId target) {}
 
     private final SharedParts node;
@@ -40,6 +44,11 @@ final class LeaderBalancer {
     private final BooleanSupplier isOn;
     private final ArrayDeque<Transfer> planned = new ArrayDeque<>();
     private final Map<HostedGroup, Long> failedNanos = new HashMap<>();
+
+    /** The applied position of each group that was behind its decisions at the last tick. */
+    private final Map<Integer, Long> behindAt = new HashMap<>();
+
+    private final Set<Integer> lagging = new TreeSet<>();
     private int inFlight;
 
     /** The numbers of the groups that this node leads. */
@@ -63,7 +72,12 @@ final class LeaderBalancer {
 
     /** See {@link NodeMessage.Heartbeat#leading}. */
     int leading() {
-        return isOn.getAsBoolean() ? led.cardinality() : -1;
+        return isOn.getAsBoolean() && lagging.size() <= LAGGING_MAX ? led.cardinality() : -1;
+    }
+
+    /** See {@link NodeMessage.Heartbeat#lagging}. */
+    List<Integer> lagging() {
+        return lagging.stream().limit(LAGGING_MAX).toList();
     }
 
     /**
@@ -81,18 +95,30 @@ final class LeaderBalancer {
             roundNanos = nowNanos;
             plan(nowNanos);
         }
-        startTransfers(nowNanos);
+        if (!isElecting) {
+            startTransfers(nowNanos);
+        }
     }
 
     /**
-     * Records whether this node leads a group, and returns whether that may change without a
-     * wake-up.
+     * Records whether this node leads a group and whether it lags in it, and returns whether that
+     * may change without a wake-up.
      */
     private boolean count(int number) {
         HostedGroup group = groups.get(number);
         boolean isAwake = group != null && !group.isAsleep();
-        led.set(number, group != null && group.engine().status().leading());
-        return isAwake;
+        EngineStatus status = group == null ? null : group.engine().status();
+        led.set(number, status != null && status.leading());
+        lagging.remove(number);
+        if (status == null || status.applied() >= status.decided()) {
+            behindAt.remove(number);
+            return isAwake;
+        }
+        boolean isStuck = Objects.equals(behindAt.put(number, status.applied()), status.applied());
+        if (isStuck || status.applied() < status.decided() - LAG_MAX) {
+            lagging.add(number);
+        }
+        return true;
     }
 
     private Stream<HostedGroup> ledGroups() {
@@ -134,6 +160,7 @@ final class LeaderBalancer {
     private boolean canTakeOver(PeerNode peer, HostedGroup group) {
         EngineStatus status = group.engine().status();
         if (!status.leading()
+                || peer.lagsIn(group.number())
                 || !status.membership().member(peer.id()).map(Member::isVoter).orElse(false)) {
             return false;
         }

@@ -8,9 +8,9 @@ import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeId;
 import io.quorate.api.ProposalResult;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -31,7 +31,7 @@ final class MemberChanges {
     private final BiConsumer<NodeId, NodeMessage> respond;
 
     /** The groups that are taking a step. They ignore requests meanwhile. */
-    private final Set<Integer> busy = new TreeSet<>();
+    private final Set<HostedGroup> busy = new HashSet<>();
 
     /**
      * @param respond may be called on any thread
@@ -144,10 +144,9 @@ final class MemberChanges {
 
     private void ifLeading(int number, Function<HostedGroup, CompletionStage<?>> step) {
         HostedGroup group = groups.apply(number);
-        if (group != null && group.engine().status().leading() && busy.add(number)) {
+        if (group != null && group.engine().status().leading() && busy.add(group)) {
             step.apply(group)
-                    .whenComplete(
-                            (done, failure) -> node.control().loop(() -> busy.remove(number)));
+                    .whenComplete((done, failure) -> node.control().loop(() -> busy.remove(group)));
         }
     }
 

@@ -13,6 +13,7 @@ import io.quorate.runtime.host.NodeHandshake;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
@@ -27,6 +28,7 @@ final class NodeLoop {
     private static final Logger LOG = LoggerFactory.getLogger(NodeLoop.class);
 
     private static final int BUDGET_TICKS = 5;
+    private static final int OPENING_TICKS = 5 * PeerNode.SILENT_TICKS;
 
     private final SharedParts node;
     private final Map<Integer, HostedGroup> groups;
@@ -40,6 +42,9 @@ final class NodeLoop {
 
     private volatile boolean isStopped;
     private long ticks;
+    private int openGroups;
+    private volatile long ticksWithoutOpening;
+    private final AtomicBoolean hasWarned = new AtomicBoolean();
 
     /**
      * @param groups the open groups, which other threads change
@@ -126,6 +131,20 @@ final class NodeLoop {
         HostedGroup group = frame == null ? null : groups.get(frame.group());
         if (frame != null && group != null) {
             group.transport().deliver(channel, envelope, frame);
+        } else if (frame != null) {
+            warnIfClosed(frame.group());
+        }
+    }
+
+    /** Warns once, if the application seems to have opened all the groups that it is going to. */
+    private void warnIfClosed(int group) {
+        if (ticksWithoutOpening > OPENING_TICKS
+                && node.catalog().contents().get(group) != null
+                && !hasWarned.getAndSet(true)) {
+            LOG.warn(
+                    "node {} gets messages for group {}, which it stores but has not opened; call open for each of its groups after a start",
+                    node.self(),
+                    group);
         }
     }
 
@@ -171,12 +190,14 @@ final class NodeLoop {
         }
         node.control().loopAfter(node.tickNanos(), this::tick);
         long now = node.control().nanoTime();
+        ticksWithoutOpening = groups.size() == openGroups ? ticksWithoutOpening + 1 : 0;
+        openGroups = groups.size();
         greetPeers(now);
         memberRequests.onTick();
 
         window.onTick();
-        wakes.onTick(now);
         balancer.onTick(wakes.isBusy(), now);
+        wakes.onTick(now);
         if (ticks++ % BUDGET_TICKS == 0) {
             logBudget.check();
         }
@@ -191,7 +212,8 @@ final class NodeLoop {
             }
             node.send(
                     peer.id(),
-                    new NodeMessage.Heartbeat(boot, balancer.leading(), peer.takeReleased()));
+                    new NodeMessage.Heartbeat(
+                            boot, balancer.leading(), balancer.lagging(), peer.takeReleased()));
         }
     }
 

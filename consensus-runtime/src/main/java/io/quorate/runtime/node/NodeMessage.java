@@ -25,10 +25,12 @@ sealed interface NodeMessage {
      *
      * @param boot the ID of the sender's boot
      * @param leading how many groups it leads; -1 if it takes no part in balancing
+     * @param lagging groups whose state machine at the sender is too far behind to lead
      * @param released groups whose replicas at the receiver must no longer sleep as the sender's
      *     followers
      */
-    record Heartbeat(long boot, int leading, List<Integer> released) implements NodeMessage {
+    record Heartbeat(long boot, int leading, List<Integer> lagging, List<Integer> released)
+            implements NodeMessage {
         @Override
         public int kind() {
             return 0;
@@ -38,19 +40,28 @@ sealed interface NodeMessage {
         public void writeTo(DataOutputStream out) throws IOException {
             out.writeLong(boot);
             out.writeInt(leading);
-            for (int group : released) {
+            writeGroups(out, lagging);
+            writeGroups(out, released);
+        }
+
+        private static void writeGroups(DataOutputStream out, List<Integer> groups)
+                throws IOException {
+            out.writeInt(groups.size());
+            for (int group : groups) {
                 out.writeShort(group);
             }
         }
 
         static Heartbeat readFrom(DataInputStream in) throws IOException {
-            long boot = in.readLong();
-            int leading = in.readInt();
-            List<Integer> released = new ArrayList<>();
-            while (in.available() > 0) {
-                released.add(in.readUnsignedShort());
+            return new Heartbeat(in.readLong(), in.readInt(), readGroups(in), readGroups(in));
+        }
+
+        private static List<Integer> readGroups(DataInputStream in) throws IOException {
+            List<Integer> groups = new ArrayList<>();
+            for (int left = Fields.count(in); left > 0; left--) {
+                groups.add(in.readUnsignedShort());
             }
-            return new Heartbeat(boot, leading, released);
+            return groups;
         }
     }
 

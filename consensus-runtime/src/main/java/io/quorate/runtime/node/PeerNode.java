@@ -3,6 +3,7 @@ package io.quorate.runtime.node;
 import io.quorate.api.NodeId;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -26,6 +27,7 @@ final class PeerNode {
     private long changedNanos;
     private long boot;
     private int leading = -1;
+    private Set<Integer> lagging = Set.of();
 
     /** The groups that heartbeats name as released, each for so many more ticks. */
     private final Map<Integer, Integer> released = new TreeMap<>();
@@ -49,6 +51,7 @@ final class PeerNode {
     /** Returns whether the peer has restarted. */
     boolean onHeartbeat(NodeMessage.Heartbeat heartbeat, long nowNanos) {
         leading = heartbeat.leading();
+        lagging = Set.copyOf(heartbeat.lagging());
         if (heartbeat.boot() == boot) {
             return false;
         }
@@ -98,9 +101,14 @@ final class PeerNode {
         return leading;
     }
 
+    /** See {@link NodeMessage.Heartbeat#lagging}. */
+    boolean lagsIn(int group) {
+        return lagging.contains(group);
+    }
+
     /**
-     * Names a group in the heartbeats of two silence timeouts. If all of them are lost, the peer
-     * counts this node as down.
+     * Names a group in the heartbeats of two silence timeouts in which the peer is up. If all of
+     * them are lost, the peer counts this node as down.
      */
     void release(int group) {
         released.put(group, 2 * SILENT_TICKS);
@@ -109,7 +117,7 @@ final class PeerNode {
     /** The released groups for the next heartbeat. */
     List<Integer> takeReleased() {
         List<Integer> groups = List.copyOf(released.keySet());
-        released.replaceAll((group, ticks) -> ticks - 1);
+        released.replaceAll((group, ticks) -> isAlive ? ticks - 1 : ticks);
         released.values().removeIf(ticks -> ticks == 0);
         return groups;
     }

@@ -86,9 +86,13 @@ final class WakeScheduler {
         pauseTicks = 0;
     }
 
-    /** Whether groups are waiting their turn. */
+    /**
+     * Whether groups are waiting for their first wake-up. Those that keep failing must not hold up
+     * other work.
+     */
     boolean isBusy() {
-        return !due.isEmpty();
+        Trouble next = troubles.get(due.peek());
+        return next != null && next.attempts == 0;
     }
 
     void onTick(long nowNanos) {

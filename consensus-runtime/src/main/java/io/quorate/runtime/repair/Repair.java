@@ -9,6 +9,7 @@ import io.quorate.api.NodeId;
 import io.quorate.runtime.storage.DamagedStorage;
 import io.quorate.runtime.storage.Holdings;
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -42,7 +43,11 @@ public final class Repair implements AutoCloseable {
     private final RepairLink link;
     private final RepairSource source;
     private final Consumer<String> progress;
-    private final List<PeerSearch<RepairPlan>> searches = new ArrayList<>();
+    private final Map<Integer, PeerSearch<RepairPlan>> searches = new TreeMap<>();
+
+    /** The searches that may be incomplete. Only the first one sends requests. */
+    private final ArrayDeque<PeerSearch<RepairPlan>> queue = new ArrayDeque<>();
+
     private final CompletableFuture<Optional<String>> outcome = new CompletableFuture<>();
     private long reportNanos;
 
@@ -106,7 +111,9 @@ public final class Repair implements AutoCloseable {
         List<Member> newestFirst = new ArrayList<>(configured);
         plans.forEach(plan -> newestFirst.addAll(0, plan.members()));
         List<NodeId> peers = link.connect(newestFirst);
-        plans.forEach(plan -> searches.add(new PeerSearch<>(plan, link, peers, progress)));
+        plans.forEach(
+                plan -> searches.put(plan.log(), new PeerSearch<>(plan, link, peers, progress)));
+        queue.addAll(searches.values());
         Optional<RepairPlan> open = incomplete().map(PeerSearch::plan);
         if (open.isEmpty() && !storage.has(damage)) {
             throw damage.asException();
@@ -149,7 +156,10 @@ public final class Repair implements AutoCloseable {
     }
 
     private Optional<PeerSearch<RepairPlan>> incomplete() {
-        return searches.stream().filter(search -> !search.plan().isComplete()).findFirst();
+        while (!queue.isEmpty() && queue.getFirst().plan().isComplete()) {
+            queue.removeFirst();
+        }
+        return Optional.ofNullable(queue.peekFirst());
     }
 
     /**
@@ -162,7 +172,8 @@ public final class Repair implements AutoCloseable {
 
     private void receive(NodeId from, RepairMessage message) throws IOException {
         source.respond(from, message);
-        for (PeerSearch<RepairPlan> search : searches) {
+        PeerSearch<RepairPlan> search = searches.get(message.log());
+        if (search != null) {
             search.receive(from, message);
         }
     }
@@ -179,15 +190,19 @@ public final class Repair implements AutoCloseable {
         if (now - reportNanos >= REPORT_NANOS) {
             reportNanos = now;
             source.releaseIdle();
-            incomplete()
-                    .filter(search -> !search.isFetchingSnapshot())
-                    .ifPresent(
-                            search ->
-                                    progress.accept(
-                                            "still waits for "
-                                                    + search.plan().describeMissing()
-                                                    + "; "
-                                                    + advice(search.plan().log())));
+            incomplete().filter(search -> !search.isFetchingSnapshot()).ifPresent(this::onStalled);
+        }
+    }
+
+    private void onStalled(PeerSearch<RepairPlan> search) {
+        progress.accept(
+                "still waits for "
+                        + search.plan().describeMissing()
+                        + "; "
+                        + advice(search.plan().log()));
+        if (directory.isPresent()) {
+            // The other groups take their turns, so that all that stall are reported.
+            queue.addLast(queue.removeFirst());
         }
     }
 
@@ -228,7 +243,7 @@ public final class Repair implements AutoCloseable {
     private void finish() throws IOException {
         Map<Integer, RepairPlan> plans = new TreeMap<>();
         Set<String> fetched = new LinkedHashSet<>();
-        for (PeerSearch<RepairPlan> search : searches) {
+        for (PeerSearch<RepairPlan> search : searches.values()) {
             check(
                     !search.isFetchingSnapshot(),
                     "log %d is rewritten while a snapshot for it is being fetched",

@@ -33,10 +33,22 @@ final class ReadRetries {
     private final Lanes lanes;
     private final long timeoutNanos;
     private final int waitingMax;
+    private final boolean handsOff;
     private List<Read> waiting = new ArrayList<>();
+    private List<Runnable> completions = new ArrayList<>();
     private volatile @Nullable ConsensusError failure;
 
-    ReadRetries(ConsensusEngine engine, Lanes lanes, Duration timeout, int waitingMax) {
+    /**
+     * @param handsOff whether reads complete on the apply lane, since the engine's threads serve
+     *     other groups too, and a query may be slow
+     */
+    ReadRetries(
+            ConsensusEngine engine,
+            Lanes lanes,
+            Duration timeout,
+            int waitingMax,
+            boolean handsOff) {
+        this.handsOff = handsOff;
         this.engine = engine;
         this.lanes = lanes;
         this.timeoutNanos = timeout.toNanos();
@@ -62,9 +74,36 @@ final class ReadRetries {
                                     && result instanceof ReadResult.Refused refused
                                     && isTemporary(refused.error())
                                     && postpone(read))) {
-                                read.result.complete(result);
+                                complete(read, result);
                             }
                         });
+    }
+
+    private void complete(Read read, ReadResult result) {
+        if (!handsOff || !handOff(() -> read.result.complete(result))) {
+            read.result.complete(result);
+        }
+    }
+
+    /** Returns false if the lanes may be closed. */
+    private synchronized boolean handOff(Runnable completion) {
+        if (failure != null) {
+            return false;
+        }
+        if (completions.isEmpty()) {
+            lanes.apply(this::runCompletions);
+        }
+        completions.add(completion);
+        return true;
+    }
+
+    private void runCompletions() {
+        List<Runnable> due;
+        synchronized (this) {
+            due = completions;
+            completions = new ArrayList<>();
+        }
+        due.forEach(Runnable::run);
     }
 
     private boolean isTemporary(ConsensusError error) {
@@ -106,5 +145,6 @@ final class ReadRetries {
             }
         }
         retry();
+        runCompletions();
     }
 }

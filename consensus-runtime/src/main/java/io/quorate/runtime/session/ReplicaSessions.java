@@ -142,7 +142,8 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
                                 engine,
                                 lanes,
                                 limits.timeout(),
-                                context.limits().pendingReadsMax()));
+                                context.limits().pendingReadsMax(),
+                                context.host().isPresent()));
         link.listen(this::onItem);
     }
 

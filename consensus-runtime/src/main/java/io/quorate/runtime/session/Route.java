@@ -89,8 +89,13 @@ final class Route {
         }
     }
 
-    /** Describes the engine's state for an error message. */
-    String explain() {
-        return engine.explain();
+    /**
+     * Explains a timeout: by the last refusal if there is one, and otherwise by the engine's state.
+     */
+    String explain(String refusal) {
+        if (!engine.status().membership().contains(self)) {
+            return "node " + self + " is not a member of the group";
+        }
+        return refusal.isEmpty() ? engine.explain() : refusal;
     }
 }

@@ -324,12 +324,9 @@ final class Submitter {
     private void timeOut(Submission submission, Route.View view, List<Runnable> actions) {
         String refused =
                 view.timestamp().isEmpty()
-                        ? "no peer that supports submit has answered"
+                        ? "no other member has answered; check that they run this group, with a version that supports submit"
                         : lastRefusal;
-        complete(
-                submission,
-                () -> submission.timeOut(timeout, refused.isEmpty() ? route.explain() : refused),
-                actions);
+        complete(submission, () -> submission.timeOut(timeout, route.explain(refused)), actions);
     }
 
     /** Refuses new commands, and completes when none is pending. */

@@ -7,8 +7,6 @@ import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaNode;
 import io.quorate.api.TypedReplica;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,26 +36,21 @@ final class StoreNode implements AutoCloseable {
     private final ReplicaNode node;
     private final Map<Integer, Open> shards = new ConcurrentHashMap<>();
 
-    StoreNode(NodeId id, List<Member> nodes, Path folder) throws IOException {
+    StoreNode(NodeId id, List<Member> nodes, Path folder) {
         this.self = nodes.get(id.value() - 1);
         this.nodes = nodes;
-        this.node = ReplicaNode.builder(id, nodes, folder.resolve("log")).start();
+        this.node = ReplicaNode.builder(id, nodes, folder).start();
         for (int shard : node.groups()) {
             Shard state = new Shard();
             shards.put(shard, new Open(state, node.open(shard, state).typed(state)));
         }
-        // A shard that has moved away must not be founded again at the next start.
-        Path founded = folder.resolve("founded");
-        if (!Files.exists(founded)) {
-            foundShards();
-            Files.createFile(founded);
-        }
+        foundShards();
     }
 
     private void foundShards() {
         for (int shard = 0; shard < SHARDS; shard++) {
             List<Member> members = foundersOf(shard);
-            if (members.contains(self) && !shards.containsKey(shard)) {
+            if (members.contains(self) && !node.hasHosted(shard)) {
                 Shard state = new Shard();
                 shards.put(shard, new Open(state, node.add(shard, members, state).typed(state)));
             }

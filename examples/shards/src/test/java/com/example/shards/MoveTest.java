@@ -11,11 +11,11 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -72,13 +72,14 @@ class MoveTest {
     /** Tries the nodes in turn, with one idempotency key. */
     private String put(String value) {
         String requestId = UUID.randomUUID().toString();
-        for (int i = 0; ; i++) {
+        for (int i = 0; i < 3 * servers.size(); i++) {
             HttpResponse<String> response =
                     send(i % servers.size() + 1, "PUT", "/keys/" + KEY, value, requestId);
             if (response.statusCode() == 200) {
                 return response.body();
             }
         }
+        throw new AssertionError("no node has written " + value);
     }
 
     private void start(int id, List<Member> nodes) throws IOException {
@@ -99,16 +100,25 @@ class MoveTest {
         return http.sendAsync(request, HttpResponse.BodyHandlers.ofString()).join();
     }
 
-    private static String[] unusedAddresses(int count) throws IOException {
-        List<ServerSocket> sockets = new ArrayList<>();
-        while (sockets.size() < count) {
-            sockets.add(new ServerSocket(0));
-        }
-        for (ServerSocket socket : sockets) {
-            socket.close();
-        }
-        return sockets.stream()
-                .map(socket -> "localhost:" + socket.getLocalPort())
+    /**
+     * The ports are below the ephemeral range, so that no connection takes one before its node
+     * starts.
+     */
+    private static String[] unusedAddresses(int count) {
+        return ThreadLocalRandom.current()
+                .ints(7_000, 10_000)
+                .distinct()
+                .filter(MoveTest::isUnused)
+                .limit(count)
+                .mapToObj(port -> "localhost:" + port)
                 .toArray(String[]::new);
+    }
+
+    private static boolean isUnused(int port) {
+        try (ServerSocket socket = new ServerSocket(port)) {
+            return socket.isBound();
+        } catch (IOException inUse) {
+            return false;
+        }
     }
 }
