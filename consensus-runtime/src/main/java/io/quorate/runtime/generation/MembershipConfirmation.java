@@ -6,7 +6,7 @@ import io.quorate.api.EngineStatus;
 import io.quorate.api.Membership;
 import io.quorate.api.MembershipChange;
 import io.quorate.runtime.host.Lanes;
-import java.util.Set;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -35,9 +35,10 @@ final class MembershipConfirmation {
     }
 
     /**
-     * @param pending holds the outcome until it is complete, for an owner that closes the lanes
+     * @param pending holds an action that fails the change until it is complete, for an owner that
+     *     closes the lanes
      */
-    CompletionStage<Membership> of(MembershipChange change, Set<CompletableFuture<?>> pending) {
+    CompletionStage<Membership> of(MembershipChange change, Queue<Runnable> pending) {
         long expected = change.expectedVersion() - running.generation().versions();
         if (expected < 0) {
             long actual = running.status().membership().version();
@@ -51,8 +52,13 @@ final class MembershipConfirmation {
                             .asException());
         }
         CompletableFuture<Membership> outcome = new CompletableFuture<>();
-        pending.add(outcome);
-        outcome.whenComplete((members, failure) -> pending.remove(outcome));
+        Runnable abort =
+                () ->
+                        outcome.completeExceptionally(
+                                new ConsensusError.LeadershipLost("the node was closed")
+                                        .asException());
+        pending.add(abort);
+        outcome.whenComplete((members, failure) -> pending.remove(abort));
         running.engine()
                 .changeMembership(new MembershipChange(expected, change.members(), change.forced()))
                 .whenComplete(

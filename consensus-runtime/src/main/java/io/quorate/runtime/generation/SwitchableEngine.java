@@ -24,11 +24,12 @@ import io.quorate.runtime.host.GroupHost;
 import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.support.IdleStatus;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,7 +58,7 @@ public final class SwitchableEngine implements ConsensusEngine {
     private final CounterSums counters = new CounterSums();
 
     private final StartGate gate;
-    private final Set<CompletableFuture<?>> memberChanges = ConcurrentHashMap.newKeySet();
+    private final Queue<Runnable> memberChangeAborts = new ConcurrentLinkedQueue<>();
 
     private volatile @Nullable RunningGeneration serving;
     private volatile ChangeStep step = ChangeStep.NONE;
@@ -247,7 +248,7 @@ public final class SwitchableEngine implements ConsensusEngine {
         RunningGeneration running = serving;
         return running == null || failure != null
                 ? CompletableFuture.failedStage(whyIdle().asException())
-                : new MembershipConfirmation(running, lanes).of(change, memberChanges);
+                : new MembershipConfirmation(running, lanes).of(change, memberChangeAborts);
     }
 
     @Override
@@ -346,8 +347,7 @@ public final class SwitchableEngine implements ConsensusEngine {
         succession.close();
         catchUp.close();
         changes.close("the node was closed");
-        ConsensusError unknown = new ConsensusError.LeadershipLost("the node was closed");
-        memberChanges.forEach(outcome -> outcome.completeExceptionally(unknown.asException()));
+        memberChangeAborts.forEach(Runnable::run);
     }
 
     private ConsensusError whyIdle() {
