@@ -46,6 +46,9 @@ public final class ReplicaNode implements AutoCloseable {
     private final @Nullable String defaultEngine;
     private final Map<Integer, Open> open = new ConcurrentHashMap<>();
 
+    /** The members of the last group that was added; many groups have the same. */
+    private volatile List<Member> lastChecked = List.of();
+
     private record Open(Replica replica, ReplicaRuntime.Group group, OpenParts parts) {}
 
     ReplicaNode(
@@ -104,8 +107,11 @@ public final class ReplicaNode implements AutoCloseable {
             StateMachine stateMachine,
             String engine,
             Map<String, String> settings) {
-        ReplicaBuilder.checkAddresses(self, members, transports);
         List<Member> sorted = Membership.initial(members).members();
+        if (!sorted.equals(lastChecked)) {
+            ReplicaBuilder.checkAddresses(self, sorted, transports);
+            lastChecked = sorted;
+        }
         return opened(
                 group, stateMachine, () -> node.add(group, sorted, engine, settings, stateMachine));
     }

@@ -49,7 +49,7 @@ public final class NodeMain {
     static final byte HEAP = 5;
 
     /** Adding a group waits for a sync, which several threads share. */
-    private static final int ADDING_THREADS = 4;
+    private static final int ADDING_THREADS = 8;
 
     private static final Path THREADS = Path.of("/proc/self/task");
     private static final int FIRST_ADDRESS_ARGUMENT = 6;

@@ -33,13 +33,14 @@ final class GroupSettings {
 
     private static final String PRIORITY = "priority";
 
-    private record Key(String engine, Map<String, String> ofGroup) {}
+    /** More foundings than this are not remembered. */
+    private static final int KNOWN_MAX = 1_024;
 
     private final Map<String, Map<String, String>> ofNode = new TreeMap<>();
     private final Engines engines;
 
-    /** Lets groups with equal settings share one object. */
-    private final Map<Key, Settings> known = new ConcurrentHashMap<>();
+    /** Lets groups that began alike share one object, and one check. */
+    private final Map<Founding, Settings> known = new ConcurrentHashMap<>();
 
     private volatile boolean hasPriority;
 
@@ -63,6 +64,13 @@ final class GroupSettings {
      *     setting is wrong for it or for these members
      */
     Settings of(Founding founding) {
+        if (known.size() > KNOWN_MAX) {
+            known.clear();
+        }
+        return known.computeIfAbsent(founding, this::check);
+    }
+
+    private Settings check(Founding founding) {
         if (!ofNode.containsKey(founding.engine())) {
             throw new ConsensusError.Invalid(
                             "this node has no engine '"
@@ -73,15 +81,10 @@ final class GroupSettings {
                     .asException();
         }
         EngineProvider provider = engines.needed(founding.engine());
-        Settings settings =
-                known.computeIfAbsent(
-                        new Key(founding.engine(), founding.settings()),
-                        key -> {
-                            Map<String, String> values =
-                                    new HashMap<>(ofNode.getOrDefault(key.engine, Map.of()));
-                            values.putAll(key.ofGroup);
-                            return Settings.of(provider, values);
-                        });
+        Map<String, String> values =
+                new HashMap<>(ofNode.getOrDefault(founding.engine(), Map.of()));
+        values.putAll(founding.settings());
+        Settings settings = Settings.of(provider, values);
         SettingProblem.refuse(provider.problems(settings));
         SettingProblem.refuse(provider.problems(settings, Membership.initial(founding.members())));
         if (founding.settings().containsKey(PRIORITY)) {

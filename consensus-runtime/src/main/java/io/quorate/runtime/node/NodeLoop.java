@@ -28,11 +28,11 @@ final class NodeLoop {
     private static final Logger LOG = LoggerFactory.getLogger(NodeLoop.class);
 
     private static final int BUDGET_TICKS = 5;
-    private static final int OPENING_TICKS = 5 * PeerNode.SILENT_TICKS;
 
     private final SharedParts node;
     private final Map<Integer, HostedGroup> groups;
     private final NodeHandshake handshake;
+    private final OpeningPace opening = new OpeningPace();
     private final WakeWindow window = new WakeWindow();
     private final WakeScheduler wakes;
     private final LeaderBalancer balancer;
@@ -42,8 +42,7 @@ final class NodeLoop {
 
     private volatile boolean isStopped;
     private long ticks;
-    private int openGroups;
-    private volatile long ticksWithoutOpening;
+
     private final AtomicBoolean hasWarned = new AtomicBoolean();
 
     /**
@@ -77,7 +76,7 @@ final class NodeLoop {
                                 0),
                         node.control(),
                         onFailure);
-        this.wakes = new WakeScheduler(node, groups, window);
+        this.wakes = new WakeScheduler(node, groups, window, opening);
         this.balancer = new LeaderBalancer(node, groups, window, balances);
         this.logBudget = new LogBudget(node, groups::get);
         this.memberRequests = new MemberRequests(node, groups::get);
@@ -136,9 +135,8 @@ final class NodeLoop {
         }
     }
 
-    /** Warns once, if the application seems to have opened all the groups that it is going to. */
     private void warnIfClosed(int group) {
-        if (ticksWithoutOpening > OPENING_TICKS
+        if (opening.isDone()
                 && node.catalog().contents().get(group) != null
                 && !hasWarned.getAndSet(true)) {
             LOG.warn(
@@ -190,13 +188,12 @@ final class NodeLoop {
         }
         node.control().loopAfter(node.tickNanos(), this::tick);
         long now = node.control().nanoTime();
-        ticksWithoutOpening = groups.size() == openGroups ? ticksWithoutOpening + 1 : 0;
-        openGroups = groups.size();
+        opening.onTick(groups.size());
         greetPeers(now);
         memberRequests.onTick();
 
         window.onTick();
-        balancer.onTick(wakes.isBusy(), now);
+        balancer.onTick(wakes.isBusy() || opening.isRapid(), now);
         wakes.onTick(now);
         if (ticks++ % BUDGET_TICKS == 0) {
             logBudget.check();

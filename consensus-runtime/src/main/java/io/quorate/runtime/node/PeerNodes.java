@@ -49,8 +49,19 @@ final class PeerNodes {
      * still in use counts.
      */
     synchronized void replaceMembers(List<Member> before, List<Member> after) {
-        after.forEach(member -> count(member, 1));
-        before.forEach(member -> count(member, -1));
+        boolean hasChanged = false;
+        for (Member member : after) {
+            hasChanged |= count(member, 1);
+        }
+        for (Member member : before) {
+            hasChanged |= count(member, -1);
+        }
+        if (hasChanged) {
+            connect();
+        }
+    }
+
+    private void connect() {
         List<Member> all = new ArrayList<>();
         addresses.forEach(
                 (id, counts) -> all.add(Member.voter(id, counts.keySet().iterator().next())));
@@ -68,15 +79,18 @@ final class PeerNodes {
         }
     }
 
-    private void count(Member member, int change) {
+    /** Returns whether the address has come into use, or gone out of it. */
+    private boolean count(Member member, int change) {
         Map<String, Integer> counts =
                 addresses.computeIfAbsent(member.id(), id -> new LinkedHashMap<>());
-        if (counts.merge(member.address(), change, Integer::sum) == 0) {
+        int lists = counts.merge(member.address(), change, Integer::sum);
+        if (lists == 0) {
             counts.remove(member.address());
         }
         if (counts.isEmpty()) {
             addresses.remove(member.id());
         }
+        return lists == 0 || lists == change;
     }
 
     /** The address at which the transport reaches a node, if any list has it. */

@@ -33,6 +33,12 @@ final class WakeScheduler {
      */
     private static final int DUE_MAX = 512;
 
+    /**
+     * For how many silence timeouts the opening of other groups may defer an election that no
+     * request needs.
+     */
+    private static final int DEFERRED_TIMEOUTS = 60;
+
     private static final int DOUBLINGS_MAX = 5;
 
     private enum Need {
@@ -59,6 +65,7 @@ final class WakeScheduler {
     private final Map<Integer, HostedGroup> groups;
     private final GroupChanges.Watch watch;
     private final WakeWindow window;
+    private final OpeningPace opening;
 
     /** The groups that needed a wake-up when all were last visited; the most urgent first. */
     private final ArrayDeque<HostedGroup> due = new ArrayDeque<>();
@@ -69,7 +76,12 @@ final class WakeScheduler {
     private boolean haveLeadersLostPeers;
     private int pauseTicks;
 
-    WakeScheduler(SharedParts node, Map<Integer, HostedGroup> groups, WakeWindow window) {
+    WakeScheduler(
+            SharedParts node,
+            Map<Integer, HostedGroup> groups,
+            WakeWindow window,
+            OpeningPace opening) {
+        this.opening = opening;
         this.groups = groups;
         this.watch = node.changes().watch();
         this.node = node;
@@ -177,6 +189,10 @@ final class WakeScheduler {
     }
 
     private Need needWithoutLeader(HostedGroup group, Asleep state, long nowNanos) {
+        if (opening.isRapid()
+                && nowNanos - state.sinceNanos() < DEFERRED_TIMEOUTS * node.timeoutNanos()) {
+            return Need.WAITING;
+        }
         boolean isDue =
                 changedNanos - state.sinceNanos() > 0
                         || nowNanos - state.sinceNanos()

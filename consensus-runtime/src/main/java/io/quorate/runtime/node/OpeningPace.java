@@ -1,0 +1,38 @@
+package io.quorate.runtime.node;
+
+/**
+ * How fast the application is opening groups. Changed on the node's loop lane, and read by any
+ * thread.
+ */
+final class OpeningPace {
+    /** Reached by four groups in each tick. */
+    private static final int RAPID = 8;
+
+    private static final int DONE_TICKS = 5 * PeerNode.SILENT_TICKS;
+
+    private int openGroups;
+
+    /** The groups opened lately; each tick halves their weight. */
+    private int opened;
+
+    private volatile long unchangedTicks;
+
+    void onTick(int open) {
+        opened = opened / 2 + Math.max(0, open - openGroups);
+        unchangedTicks = open == openGroups ? unchangedTicks + 1 : 0;
+        openGroups = open;
+    }
+
+    /**
+     * Whether many groups are being opened, as at a start. The peers may not have them yet, so
+     * their elections would be wasted.
+     */
+    boolean isRapid() {
+        return opened >= RAPID;
+    }
+
+    /** Whether the application seems to have opened all the groups that it is going to. */
+    boolean isDone() {
+        return unchangedTicks > DONE_TICKS;
+    }
+}
