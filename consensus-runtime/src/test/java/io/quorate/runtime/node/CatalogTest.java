@@ -15,11 +15,13 @@ import io.quorate.runtime.storage.WalStorageProvider;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The list of groups on a disk that loses power. */
@@ -63,6 +65,29 @@ class CatalogTest {
     private void add(int group) {
         catalog.add(group, catalog.nextLineage(group, 7), false, 0, FOUNDING);
         catalog.awaitDurable();
+    }
+
+    @Test
+    void recordsOfTheFirstFormatStayReadable() {
+        CatalogContents contents = new CatalogContents();
+        StoredReplica expected =
+                new StoredReplica(
+                        5,
+                        new Lineage(7, 2),
+                        true,
+                        9,
+                        FOUNDING,
+                        Map.of(5, 17),
+                        Map.of(3, Bytes.utf8("n")));
+        Stream.of(
+                        "01000000050000000000000007000000020100000000000000090003746f7900000001000473697a6500013100000001000000010003613a310000010000000100000005000000110000000100000003000000016e",
+                        "0200000006000000000000000700000004")
+                .map(HexFormat.of()::parseHex)
+                .map(Bytes::wrap)
+                .forEach(contents::apply);
+
+        assertThat(contents.all()).containsExactly(expected);
+        assertThat(contents.next(6, 7)).isEqualTo(new Lineage(7, 5));
     }
 
     @Test
