@@ -54,8 +54,9 @@ class RepairMistakesTest {
                             .was("offer.position() >= plan.snapshotMin()")
                             .is("true"),
                     in(REPAIR + "Scrubber", "no peer takes the snapshot that is needed")
-                            .was("reachSnapshotAt(search.snapshotMin());")
-                            .is(""),
+                            .was(
+                                    "engine -> reachSnapshotAt(search.snapshotMin(), engine, search.log())")
+                            .is("engine -> {}"),
                     in(RAFT, "the entries after the snapshot are dropped")
                             .was("last == null || last.term() == term")
                             .is("false"),

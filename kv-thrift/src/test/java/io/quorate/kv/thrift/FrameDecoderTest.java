@@ -82,12 +82,29 @@ class FrameDecoderTest {
         EmbeddedChannel other = channel(25);
         channel.writeInbound(frame(30).readSlice(20));
         other.writeInbound(frame(30).readSlice(5));
-        assertThatThrownBy(() -> other.writeInbound(frame(30).readSlice(1)))
-                .hasMessageContaining("too many frames");
+        other.writeInbound(frame(30).readSlice(1));
+        assertThat(partialBytes).hasValue(25);
         other.close();
         assertThat(partialBytes).hasValue(20);
         channel.close();
         assertThat(partialBytes).hasValue(0);
+    }
+
+    @Test
+    void aFrameThatFindsNoMemoryIsSkippedAndTheNextOneArrives() {
+        EmbeddedChannel full =
+                new EmbeddedChannel(
+                        new FrameDecoder(
+                                1_000,
+                                bytes -> bytes <= 0,
+                                TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS)));
+        ByteBuf refused = frame(500);
+
+        full.writeInbound(refused.readBytes(200));
+        full.writeInbound(refused, frame(7));
+
+        assertThat(full.<FrameDecoder.LargeFrame>readInbound().length).isEqualTo(500);
+        assertThat(full.<byte[]>readInbound()).isEqualTo(content(7));
     }
 
     @Test

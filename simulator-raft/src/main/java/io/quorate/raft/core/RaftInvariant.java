@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>A node uses the newest configuration of its log (§6), and none that is not in its log.
  *   <li>A follower holds the entry at the leader's match index for it, and acknowledged it in the
  *       leader's term (§5.3).
+ *   <li>A leader counts only replies to messages of its own term, since they confirm its reads.
  * </ul>
  *
  * <p>Only what a step changed is checked, except for a new leader.
@@ -76,6 +77,7 @@ public final class RaftInvariant implements ClusterInvariant<RaftMessage> {
         }
         checkLeader(stepped, core, before);
         checkMatches(core, cluster);
+        checkReplies(core, cluster);
         checkCommitted(core, before.commit);
         Configuration used = core.configuration();
         if (changed || before.used != used || before.configurations != configurations.size()) {
@@ -154,6 +156,23 @@ public final class RaftInvariant implements ClusterInvariant<RaftMessage> {
                                 + " on node "
                                 + id
                                 + ", which has not confirmed it");
+            }
+        }
+    }
+
+    private static void checkReplies(RaftNode core, ClusterView<RaftMessage> cluster) {
+        if (!(core.role() instanceof Leader leader)) {
+            return;
+        }
+        for (int i = 1; i <= cluster.nodes(); i++) {
+            if (leader.replication().ackedSequence(NodeId.of(i))
+                    >= leader.replication().nextSequence()) {
+                throw broken(
+                        "the leader of "
+                                + core.term()
+                                + " counts a reply of node "
+                                + i
+                                + " to a message that it has not sent");
             }
         }
     }
