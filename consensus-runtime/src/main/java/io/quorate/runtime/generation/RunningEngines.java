@@ -91,7 +91,7 @@ final class RunningEngines {
         previous = null;
         lanes.background(
                 () -> {
-                    closing.engine().close();
+                    closing.closeAsReplaced();
                     started.remove(closing);
                 });
         if (!chain.has(closing.generation().number())) {

@@ -16,19 +16,45 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * The engine of one generation on this node. Each engine numbers epochs and membership versions
  * from its own start. This class adds the generation's offsets, so that callers see both keep
  * growing across engine changes.
+ *
+ * @param replaced whether the engine was closed to make way for a later generation
  */
 record RunningGeneration(
         Generation generation,
         GenerationMachine machine,
         Settings settings,
-        ConsensusEngine engine) {
+        ConsensusEngine engine,
+        AtomicBoolean replaced) {
 
     private static final ConsensusError NOT_LEADER = new ConsensusError.NotLeader(Optional.empty());
+
+    RunningGeneration(
+            Generation generation,
+            GenerationMachine machine,
+            Settings settings,
+            ConsensusEngine engine) {
+        this(generation, machine, settings, engine, new AtomicBoolean());
+    }
+
+    /**
+     * Closes the engine while the node keeps running. The requests that it then refuses get {@link
+     * ConsensusError.NotLeader}, which callers retry, and not the final {@link
+     * ConsensusError.Closed}.
+     */
+    void closeAsReplaced() {
+        replaced.set(true);
+        engine.close();
+    }
+
+    private boolean isDueToReplacement(ConsensusError error) {
+        return error instanceof ConsensusError.Closed && replaced.get();
+    }
 
     CompletionStage<ProposalResult> propose(Bytes command) {
         return machine.isOpen()
@@ -55,6 +81,10 @@ record RunningGeneration(
      * had no effect on any node, so it is reported as refused.
      */
     private ProposalResult outcome(ProposalResult result) {
+        if (result instanceof ProposalResult.Refused refused
+                && isDueToReplacement(refused.error())) {
+            return new ProposalResult.Refused(NOT_LEADER);
+        }
         if (!(result instanceof ProposalResult.Decided decided)) {
             return result;
         }
@@ -69,17 +99,20 @@ record RunningGeneration(
                         decided.result());
     }
 
+    CompletionStage<ReadResult> read(ReadMode mode) {
+        return engine.read(mode).thenApply(this::outcome);
+    }
+
     /**
      * Refuses the read if the next generation has started, because this engine's read index does
      * not cover that generation's writes.
      */
-    CompletionStage<ReadResult> read(ReadMode mode) {
-        return engine.read(mode)
-                .thenApply(
-                        result ->
-                                result instanceof ReadResult.Ready && machine.isOver()
-                                        ? new ReadResult.Refused(NOT_LEADER)
-                                        : result);
+    private ReadResult outcome(ReadResult result) {
+        boolean isOutdated =
+                result instanceof ReadResult.Refused refused
+                        ? isDueToReplacement(refused.error())
+                        : machine.isOver();
+        return isOutdated ? new ReadResult.Refused(NOT_LEADER) : result;
     }
 
     EngineStatus status() {

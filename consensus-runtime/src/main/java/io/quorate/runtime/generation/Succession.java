@@ -381,7 +381,7 @@ final class Succession implements GenerationMachine.Listener {
                     store(GenerationChain.from(later));
                     host.publish("joins " + later);
                     // Two engines must not use the state at once.
-                    active().engine().close();
+                    active().closeAsReplaced();
                     target = later;
                     moveTo(ChangePhase.STARTING_ENGINE);
                 });

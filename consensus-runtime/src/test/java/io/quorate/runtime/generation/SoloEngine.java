@@ -102,6 +102,10 @@ final class SoloEngine implements ConsensusEngine {
 
     @Override
     public synchronized CompletionStage<ProposalResult> propose(Bytes command) {
+        if (closed) {
+            return CompletableFuture.completedStage(
+                    new ProposalResult.Refused(new ConsensusError.Closed()));
+        }
         position++;
         List<Bytes> results =
                 context.stateMachine().apply(List.of(new Decision(position, 1, command)));
@@ -111,7 +115,10 @@ final class SoloEngine implements ConsensusEngine {
 
     @Override
     public CompletionStage<ReadResult> read(ReadMode mode) {
-        return CompletableFuture.completedStage(ReadResult.Ready.at(position));
+        return CompletableFuture.completedStage(
+                closed
+                        ? new ReadResult.Refused(new ConsensusError.Closed())
+                        : ReadResult.Ready.at(position));
     }
 
     /** Lets the other members decide the next change of members, ahead of this node. */

@@ -19,6 +19,9 @@ import io.quorate.api.Membership;
 import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
+import io.quorate.api.ProposalResult;
+import io.quorate.api.ReadMode;
+import io.quorate.api.ReadResult;
 import io.quorate.api.Settings;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.Storage;
@@ -251,6 +254,55 @@ class SwitchableEngineTest {
 
         assertThat(in(wasClosed)).isTrue();
         assertThat(in(meanwhile).health()).isEqualTo(EngineStatus.Health.STARTING);
+    }
+
+    @Test
+    void letsCallersRetryWhileItJoinsALaterGeneration() throws Exception {
+        CompletableFuture<List<ConsensusError>> meanwhile = new CompletableFuture<>();
+        startNext = started -> meanwhile.complete(refusals(engine.running()));
+        begin();
+
+        peer.deliver(
+                new ControlMessage.GenerationReport(
+                        new Generation(3, "next", Map.of(), MEMBERS, 9, 0, 0, 0, "first"),
+                        new SnapshotInfo(10, Bytes.EMPTY, 0, 0)));
+
+        assertThat(in(meanwhile)).hasOnlyElementsOfType(ConsensusError.NotLeader.class);
+    }
+
+    @Test
+    void letsCallersRetryWhatReachesTheEngineOfAnEndedGeneration() throws Exception {
+        begin();
+        RunningGeneration ended = engine.running();
+        in(first).propose(CLOSE.encode());
+        in(first).propose(new Seal.Open(1, MEMBERS.members(), 1, 1).encode());
+        in(served);
+        in(next).propose(CLOSE.encode());
+        in(next).propose(new Seal.Open(3, MEMBERS.members(), 3, 3).encode());
+        await(in(first)::isClosed);
+
+        assertThat(refusals(ended)).hasOnlyElementsOfType(ConsensusError.NotLeader.class);
+    }
+
+    @Test
+    void refusesForGoodOnceItIsClosed() {
+        begin();
+        engine.close();
+
+        assertThat(refusals(engine.running())).containsOnly(new ConsensusError.Closed());
+    }
+
+    /** The errors with which a proposal, a batch and a read are refused. */
+    private static List<ConsensusError> refusals(RunningGeneration running) {
+        Bytes command = Bytes.utf8("command");
+        ProposalResult single = running.propose(command).toCompletableFuture().join();
+        ProposalResult batched =
+                running.proposeAll(List.of(command)).toCompletableFuture().join().get(0);
+        ReadResult read = running.read(ReadMode.LINEARIZABLE).toCompletableFuture().join();
+        return List.of(
+                ((ProposalResult.Refused) single).error(),
+                ((ProposalResult.Refused) batched).error(),
+                ((ReadResult.Refused) read).error());
     }
 
     @Test
