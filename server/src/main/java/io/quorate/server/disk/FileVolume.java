@@ -102,7 +102,10 @@ final class FileVolume implements Volume {
         return file.toFile().length();
     }
 
-    /** Appends random bytes, which a compressing file system cannot store in less space. */
+    /**
+     * Appends random bytes, which a compressing file system cannot store in less space. Each chunk
+     * is synced, because writing back the whole file at once would delay the log's syncs.
+     */
     @Override
     public void reserve(long moreBytes) throws IOException {
         byte[] chunk = new byte[CHUNK_BYTES];
@@ -112,6 +115,7 @@ final class FileVolume implements Volume {
             for (long left = moreBytes; left > 0; left -= chunk.length) {
                 random.nextBytes(chunk);
                 out.write(ByteBuffer.wrap(chunk, 0, (int) Math.min(left, chunk.length)));
+                out.force(false);
             }
         }
     }
