@@ -24,9 +24,10 @@ public final class ClockReadings {
     private final LongSupplier nanoTime;
 
     /**
-     * This node's wall clock at startup or as last adopted, as an offset from the monotonic clock.
+     * This node's wall clock minus its monotonic clock. Measured at startup and updated only by
+     * {@link #adoptOwnClock}, so a jump of the wall clock does not change it.
      */
-    private volatile long ownMillis;
+    private volatile long ownOffset;
 
     /**
      * The last reading of each peer's wall clock, as an offset from this node's monotonic clock.
@@ -43,7 +44,7 @@ public final class ClockReadings {
     public ClockReadings(LongSupplier wallMillis, LongSupplier nanoTime) {
         this.wallMillis = wallMillis;
         this.nanoTime = nanoTime;
-        this.ownMillis = wallMillis.getAsLong() - monotonicMillis();
+        this.ownOffset = wallMillis.getAsLong() - monotonicMillis();
     }
 
     long monotonicMillis() {
@@ -74,7 +75,7 @@ public final class ClockReadings {
     public void adoptOwnClock(long latestMillis) {
         long current = currentOffset();
         if (current + monotonicMillis() <= latestMillis) {
-            ownMillis = current;
+            ownOffset = current;
         }
     }
 
@@ -106,7 +107,7 @@ public final class ClockReadings {
      * counts only if the sole other clock confirms it.
      */
     long agreedMillis() {
-        return median(isConfirmed() ? currentOffset() : ownMillis) + monotonicMillis();
+        return median(isConfirmed() ? currentOffset() : ownOffset) + monotonicMillis();
     }
 
     /** Whether exactly one other clock is known, and agrees with this node's. */

@@ -58,7 +58,10 @@ public final class Reloadable<T> implements Supplier<T> {
         return value;
     }
 
-    /** Why the files do not hold the present value; empty if they do. Never blocks. */
+    /**
+     * Why {@link #reload} refused the changed files and kept the previous value; empty if there is
+     * no such problem. Never blocks.
+     */
     public Optional<String> problem() {
         return problem;
     }

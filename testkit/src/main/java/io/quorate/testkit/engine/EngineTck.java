@@ -269,7 +269,8 @@ public abstract class EngineTck {
 
     /**
      * Isolates the leader, sends it too many proposals, and returns whether it refused the last one
-     * as overloaded. It need not if it stepped down or timed out earlier proposals first.
+     * as overloaded. The leader may fail to refuse it only if it has already stepped down, or if
+     * earlier proposals have timed out and made room.
      */
     private static boolean overloadsALeader(EngineCluster cluster) {
         cluster.proposeUntilDecided("before");
