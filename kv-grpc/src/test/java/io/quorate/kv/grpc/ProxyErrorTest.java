@@ -13,7 +13,6 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,24 +41,39 @@ class ProxyErrorTest {
                             KvSecurity.NONE);
             client.prepare();
             try (Socket socket = proxy.accept()) {
-                send(socket, SETTINGS, 0, 0, "");
-                DataInputStream in = new DataInputStream(socket.getInputStream());
-                in.skipNBytes(PREFACE_BYTES);
-                awaitFrame(in, SETTINGS);
-                CompletableFuture<?> call =
-                        client.call(
-                                KvMethod.PING, KvMethod.PING.request(), TimeUnit.HOURS.toNanos(1));
+                new Thread(() -> answerEveryRequest(socket, status), "proxy").start();
+
+                assertPingFails(client, status);
+                // The channel is ready now, so this call also opens the shared stream.
+                assertPingFails(client, status);
+            } finally {
+                client.close();
+            }
+        }
+    }
+
+    private static void assertPingFails(GrpcConnection client, String status) throws Exception {
+        KvFailure failure =
+                client.call(KvMethod.PING, KvMethod.PING.request(), TimeUnit.HOURS.toNanos(1))
+                        .handle((reply, why) -> KvFailure.of(why))
+                        .get();
+        assertThat(failure.detail().getCode()).isEqualTo("UNAVAILABLE");
+        assertThat(failure).hasMessageContaining(status);
+    }
+
+    private static void answerEveryRequest(Socket socket, String status) {
+        try {
+            send(socket, SETTINGS, 0, 0, "");
+            DataInputStream in = new DataInputStream(socket.getInputStream());
+            in.skipNBytes(PREFACE_BYTES);
+            while (true) {
                 int stream = awaitFrame(in, HEADERS);
                 // In HPACK: the header :status, with a value of three bytes.
                 send(socket, HEADERS, END_HEADERS, stream, "\b\3" + status);
                 send(socket, DATA, END_STREAM, stream, "no upstream");
-
-                KvFailure failure = call.handle((reply, why) -> KvFailure.of(why)).get();
-                assertThat(failure.detail().getCode()).isEqualTo("UNAVAILABLE");
-                assertThat(failure).hasMessageContaining(status);
-            } finally {
-                client.close();
             }
+        } catch (IOException closed) {
+            // The test has closed the socket.
         }
     }
 
