@@ -62,6 +62,7 @@ final class GrpcConnection implements KvConnection {
     private volatile @Nullable CallStream stream;
 
     private boolean closed;
+    private boolean holdsLoop = true;
 
     GrpcConnection(String endpoint, KvSecurity security) {
         this(endpoint, security, EventLoops.acquire());
@@ -273,7 +274,7 @@ final class GrpcConnection implements KvConnection {
         synchronized (this) {
             if (!closed) {
                 closed = true;
-                loop.execute(() -> releaseLoop(System.nanoTime()));
+                loop.execute(() -> releaseLoopOnceTerminated(System.nanoTime()));
             }
         }
     }
@@ -282,16 +283,29 @@ final class GrpcConnection implements KvConnection {
      * Releases the event loop once the channel has terminated. Until then the channel still needs
      * it, for example for a pending name lookup.
      */
-    private void releaseLoop(long closedNanos) {
+    private void releaseLoopOnceTerminated(long closedNanos) {
         if (channel.isTerminated() || System.nanoTime() - closedNanos > CLOSE_TIMEOUT_NANOS) {
-            EventLoops.release();
+            releaseLoop();
         } else {
-            loop.schedule(() -> releaseLoop(closedNanos), 10, TimeUnit.MILLISECONDS);
+            loop.schedule(() -> releaseLoopOnceTerminated(closedNanos), 10, TimeUnit.MILLISECONDS);
         }
     }
 
+    private synchronized void releaseLoop() {
+        if (holdsLoop) {
+            holdsLoop = false;
+            EventLoops.release();
+        }
+    }
+
+    /**
+     * Also releases the event loop before it returns, because an exiting JVM waits 300 ms for a
+     * thread that is still polling.
+     */
     @Override
     public void awaitEnd() throws InterruptedException {
-        channel.awaitTermination(CLOSE_TIMEOUT_NANOS, TimeUnit.NANOSECONDS);
+        if (channel.awaitTermination(CLOSE_TIMEOUT_NANOS, TimeUnit.NANOSECONDS)) {
+            releaseLoop();
+        }
     }
 }

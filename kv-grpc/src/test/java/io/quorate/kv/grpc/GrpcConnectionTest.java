@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
@@ -78,7 +79,7 @@ class GrpcConnectionTest {
 
         @Override
         public boolean awaitTermination(long timeout, TimeUnit unit) {
-            return false;
+            return terminated;
         }
 
         @Override
@@ -301,6 +302,49 @@ class GrpcConnectionTest {
         assertThat(threads.isShuttingDown()).isFalse();
         channel.terminated = true;
         assertThat(threads.terminationFuture().await(30, TimeUnit.SECONDS)).isTrue();
+    }
+
+    /** The connections of earlier tests release the shared threads asynchronously. */
+    private static void awaitEarlierConnections() throws InterruptedException {
+        EventLoopGroup earlier = EventLoops.acquire().parent();
+        EventLoops.release();
+        assertThat(earlier.terminationFuture().await(30, TimeUnit.SECONDS)).isTrue();
+    }
+
+    @Test
+    void awaitEndReleasesTheThreadsItself() throws InterruptedException {
+        awaitEarlierConnections();
+        EventLoopGroup threads = EventLoops.acquire().parent();
+        GrpcConnection connection = connection();
+        EventLoops.release();
+        Semaphore unblock = new Semaphore(0);
+        threads.forEach(loop -> loop.execute(unblock::acquireUninterruptibly));
+        channel.terminated = true;
+        try {
+            connection.close();
+            connection.awaitEnd();
+
+            assertThat(threads.isShuttingDown()).isTrue();
+        } finally {
+            threads.forEach(loop -> unblock.release());
+        }
+    }
+
+    @Test
+    void threadsAreReleasedOnlyOnce() throws InterruptedException {
+        awaitEarlierConnections();
+        EventLoopGroup threads = EventLoops.acquire().parent();
+        try {
+            GrpcConnection connection = connection();
+            channel.terminated = true;
+            connection.close();
+            connection.awaitEnd();
+            connection.awaitEnd();
+
+            assertThat(threads.isShuttingDown()).isFalse();
+        } finally {
+            EventLoops.release();
+        }
     }
 
     @Test
