@@ -28,8 +28,8 @@ record PlantedMistake(String name, String file, String right, String wrong) {
                     .was("if (decided.result().equals(Seal.VOID))")
                     .is("if (decided.result().isEmpty())"),
             in("RunningGeneration", "the engine before allows reads")
-                    .was("result instanceof ReadResult.Ready && machine.isOver()")
-                    .is("result == null"),
+                    .was(": machine.isOver();")
+                    .is(": false;"),
             in("Succession", "an engine begins with a state that was rolled back")
                     .was("GenerationMachine.containsHistory(state.lastApplied(), generation);")
                     .is("generation.number() > 0;"),
