@@ -150,7 +150,13 @@ final class Database {
 
     /** Creates a family in RocksDB. It is not part of the store until the catalog names it. */
     Family newFamily(String name) throws IOException {
-        if (spares.isEmpty()) {
+        reserveFamilies(1);
+        return spares.take(name);
+    }
+
+    /** Makes sure that this many families can be added without another call of RocksDB. */
+    void reserveFamilies(int count) throws IOException {
+        if (spares.size() < count) {
             requireWritable();
             if (trail == null && !db.hasSpaceForFamilies()) {
                 throw new StoreFullException(
@@ -159,9 +165,8 @@ final class Database {
                                 + " has too little free space for another column family",
                         null);
             }
-            spares.create(families.size());
+            spares.create(count - spares.size(), families.size());
         }
-        return spares.take(name);
     }
 
     private void requireWritable() throws StoreFullException {

@@ -21,6 +21,9 @@ final class PendingWrite {
     /** The minimum number of rows for which sorting pays off. */
     private static final int SORTED_MIN = 16;
 
+    /** The most families that one write reserves. They stay unused if their creation is refused. */
+    private static final int RESERVED_MAX = 16;
+
     private static final Comparator<Row> BY_FAMILY_AND_KEY =
             (one, other) ->
                     one.family() == other.family()
@@ -55,7 +58,31 @@ final class PendingWrite {
                 || operation instanceof KvOperation.DropColumnFamily;
     }
 
-    void add(PositionedOperation positioned) throws IOException {
+    void addAll(List<PositionedOperation> operations) throws IOException {
+        boolean hasReserved = false;
+        for (PositionedOperation positioned : operations) {
+            if (!hasReserved && positioned.operation() instanceof KvOperation.CreateColumnFamily) {
+                database.reserveFamilies(countNewFamilies(operations));
+                hasReserved = true;
+            }
+            add(positioned);
+        }
+    }
+
+    private int countNewFamilies(List<PositionedOperation> operations) {
+        return (int)
+                operations.stream()
+                        .map(PositionedOperation::operation)
+                        .filter(KvOperation.CreateColumnFamily.class::isInstance)
+                        .filter(
+                                create ->
+                                        ColumnFamilies.problem(create, families.keySet()).isEmpty())
+                        .distinct()
+                        .limit(RESERVED_MAX)
+                        .count();
+    }
+
+    private void add(PositionedOperation positioned) throws IOException {
         position = positioned.position();
         KvOperation operation = positioned.operation();
         Optional<KvError> problem = ColumnFamilies.problem(operation, families.keySet());

@@ -95,9 +95,7 @@ final class RocksKvStore implements KvStore {
         Database current = databases.current();
         PendingWrite change = new PendingWrite(current);
         try {
-            for (PositionedOperation positioned : operations) {
-                change.add(positioned);
-            }
+            change.addAll(operations);
             writes.write(change);
         } catch (StoreFullException e) {
             current.spareFamilies().returnTaken();

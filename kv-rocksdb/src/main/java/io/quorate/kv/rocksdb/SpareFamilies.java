@@ -14,7 +14,7 @@ import org.rocksdb.ColumnFamilyHandle;
  */
 final class SpareFamilies {
 
-    /** At most one spare family is created for this many existing ones. */
+    /** One extra family is created for this many existing ones. */
     private static final int SPARE_PART = 8;
 
     private record Spare(long id, ColumnFamilyHandle handle) {}
@@ -39,19 +39,19 @@ final class SpareFamilies {
         nextId = Math.max(nextId, id + 1);
     }
 
-    boolean isEmpty() {
-        return spare.isEmpty();
+    int size() {
+        return spare.size();
     }
 
     /**
-     * Creates spare families. RocksDB rewrites the options of all families at each creation, so the
-     * more families exist, the more spares this creates at once.
+     * Creates at least {@code needed} spare families. RocksDB rewrites the options of all families
+     * at each creation, so the more families exist, the more spares this creates at once.
      */
-    void create(int existing) throws IOException {
+    void create(int needed, int existing) throws IOException {
         long id = nextId;
         // Advance first: after a failure the families may exist until the next start, so their ids
         // must not be reused.
-        nextId += 1 + existing / SPARE_PART;
+        nextId += needed + existing / SPARE_PART;
         List<String> names = LongStream.range(id, nextId).mapToObj(Family::nativeName).toList();
         for (ColumnFamilyHandle handle : db.createFamilies(names)) {
             spare.add(new Spare(id++, handle));

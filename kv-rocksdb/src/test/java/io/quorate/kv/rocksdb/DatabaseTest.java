@@ -7,6 +7,7 @@ import io.quorate.kv.KvOperation;
 import io.quorate.kv.PositionedOperation;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -18,7 +19,7 @@ final class DatabaseTest {
 
     private static void write(Database database, KvOperation operation) throws IOException {
         PendingWrite change = new PendingWrite(database);
-        change.add(new PositionedOperation(database.position() + 1, operation));
+        change.addAll(List.of(new PositionedOperation(database.position() + 1, operation)));
         database.write(change);
     }
 

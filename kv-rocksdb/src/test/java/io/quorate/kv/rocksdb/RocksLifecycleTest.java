@@ -19,7 +19,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
@@ -58,15 +57,7 @@ final class RocksLifecycleTest {
         for (int i = 0; i < 100; i++) {
             Stores.apply(store, Stores.create("f" + i));
         }
-        Path database = store.database().directory();
-        Path options =
-                Stores.files(database, "").stream()
-                        .filter(file -> file.getFileName().toString().startsWith("OPTIONS-"))
-                        .max(Comparator.naturalOrder())
-                        .orElseThrow();
-        long written =
-                Long.parseLong(options.getFileName().toString().substring("OPTIONS-".length()));
-        assertThat(written).isLessThan(200);
+        assertThat(numberOfNewestOptions(store)).isLessThan(200);
         store.close();
 
         RocksKvStore reopened = Stores.open(scratch.resolve("a"), false);
@@ -74,6 +65,27 @@ final class RocksLifecycleTest {
         assertThat(reopened.columnFamilies()).hasSize(102);
         assertThat(Stores.get(reopened, "another", "k")).contains("v");
         reopened.close();
+    }
+
+    @Test
+    void columnFamiliesOfOneWriteAreCreatedTogether() {
+        try (RocksKvStore store = Stores.open(scratch.resolve("a"), false)) {
+            long before = numberOfNewestOptions(store);
+
+            Stores.apply(store, Stores.create("b"), Stores.create("c"), Stores.create("d"));
+
+            assertThat(store.columnFamilies()).contains("b", "c", "d");
+            assertThat(numberOfNewestOptions(store) - before).isLessThan(6);
+        }
+    }
+
+    private static long numberOfNewestOptions(RocksKvStore store) {
+        return Stores.files(store.database().directory(), "").stream()
+                .map(file -> file.getFileName().toString())
+                .filter(name -> name.startsWith("OPTIONS-"))
+                .mapToLong(name -> Long.parseLong(name.substring("OPTIONS-".length())))
+                .max()
+                .orElseThrow();
     }
 
     @ParameterizedTest
