@@ -299,8 +299,8 @@ final class GrpcConnection implements KvConnection {
     }
 
     /**
-     * Also releases the event loop before it returns, because an exiting JVM waits 300 ms for a
-     * thread that is still polling.
+     * If the channel terminates in time, this also releases the event loop before it returns,
+     * because an exiting JVM waits 300 ms for a thread that is still polling.
      */
     @Override
     public void awaitEnd() throws InterruptedException {
