@@ -80,7 +80,9 @@ final class EtcdFrontEnd implements KvFrontEnd {
     @Override
     public void setServing(boolean serving) {
         server.setServing(serving);
-        if (!serving) {
+        if (serving) {
+            store.warmUp();
+        } else {
             services.endCallsWithoutLeader();
         }
     }

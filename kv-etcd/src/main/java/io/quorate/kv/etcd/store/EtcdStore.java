@@ -63,6 +63,13 @@ public interface EtcdStore extends AutoCloseable {
         return KvRequests.isReadOnly(request);
     }
 
+    /**
+     * Does the work that would delay the first requests: it opens the session for writes, which
+     * connects to the leader, and loads the code of a read. It does not change the store, and only
+     * the first call has an effect.
+     */
+    void warmUp();
+
     CompletableFuture<RangeResponse> range(RangeRequest request);
 
     CompletableFuture<PutResponse> put(PutRequest request);

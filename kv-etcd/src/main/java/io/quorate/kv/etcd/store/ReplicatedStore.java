@@ -1,5 +1,6 @@
 package io.quorate.kv.etcd.store;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.quorate.kv.etcd.program.EtcdProgram;
 import io.quorate.kv.etcd.program.Request;
@@ -29,6 +30,7 @@ import io.quorate.kv.protocol.BufferLimit;
 import io.quorate.kv.protocol.KvNode;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,6 +51,7 @@ final class ReplicatedStore implements EtcdStore {
     private final Watches watches;
     private final Retention retention;
     private final Runnable stopListening;
+    private final AtomicBoolean isWarm = new AtomicBoolean();
     private CompletableFuture<?> compaction = CompletableFuture.completedFuture(null);
     private volatile boolean isClosed;
 
@@ -98,6 +101,15 @@ final class ReplicatedStore implements EtcdStore {
             return call.apply(request);
         } catch (EtcdException invalid) {
             return CompletableFuture.failedFuture(invalid);
+        }
+    }
+
+    @Override
+    public void warmUp() {
+        if (isWarm.compareAndSet(false, true)) {
+            // Not a write of the program, which would rule out a downgrade.
+            routes.prepareWrites();
+            range(RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("warm-up")).build());
         }
     }
 

@@ -28,6 +28,8 @@ final class Routes {
     private final KvNode node;
     private final Revisions revisions;
     private final BufferLimit buffers;
+    private final CallLoop callLoop;
+    private final ProgramCalls calls;
     private final List<RequestBatcher> all = new ArrayList<>();
     private final RequestBatcher writes;
     private final RequestBatcher renewals;
@@ -42,7 +44,8 @@ final class Routes {
         this.node = node;
         this.revisions = revisions;
         this.buffers = buffers;
-        ProgramCalls calls = new ProgramCalls(node.service(), loops.calls());
+        this.callLoop = loops.calls();
+        this.calls = new ProgramCalls(node.service(), loops.calls());
         ProgramCalls renewing = new ProgramCalls(node.service(), loops.calls());
         ProgramCalls scanning = new ProgramCalls(node.service(), loops.scans());
         this.writes = viaLeader(loops.calls(), EtcdProgram.WRITE, calls::write);
@@ -99,6 +102,10 @@ final class Routes {
         Reply reply = Reply.decode(encoded);
         observer.accept(reply.summary());
         return reply;
+    }
+
+    void prepareWrites() {
+        callLoop.execute(calls::prepareWrites);
     }
 
     CompletableFuture<Result> write(Request request) {

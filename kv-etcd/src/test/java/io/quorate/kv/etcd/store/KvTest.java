@@ -71,6 +71,18 @@ class KvTest {
     }
 
     @Test
+    void warmUpLeavesTheStoreUnusedAndSavesTheFirstPutARound() {
+        store.warmUp();
+        store.warmUp();
+        node.settle();
+
+        assertThat(node.attempts).as("one session and one read").isEqualTo(2);
+        assertThat(node.writeCalls).isZero();
+        assertThat(node.put("a", "1")).isEqualTo(2);
+        assertThat(node.attempts).isEqualTo(3);
+    }
+
+    @Test
     void invalidRequestsGetTheErrorsThatClientsKnow() {
         assertInvalid(store.put(putOf("", "v").build()), "key is not provided");
         assertInvalid(store.range(RangeRequest.getDefaultInstance()), "key is not provided");

@@ -11,6 +11,7 @@ import io.quorate.kv.v1.ProgramCall;
 import io.quorate.kv.v1.QueryReply;
 import io.quorate.kv.v1.QueryRequest;
 import io.quorate.kv.v1.SessionCall;
+import io.quorate.kv.v1.WriteReply;
 import io.quorate.kv.v1.WriteRequest;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -78,6 +79,20 @@ public final class ProgramCalls {
                 .thenApply(QueryReply::getReply);
     }
 
+    /**
+     * Opens the session in the background, so that the first write takes one round of consensus
+     * instead of two. Writes do not wait for this, and open their own session if there is none yet.
+     */
+    public void prepareWrites() {
+        openSession()
+                .thenAccept(
+                        opened -> {
+                            if (session == NO_SESSION) {
+                                use(opened);
+                            }
+                        });
+    }
+
     /** Runs a call that may write. It goes through the replicated log. */
     public CompletionStage<ByteString> write(ProgramCall call) {
         if (session == NO_SESSION
@@ -98,19 +113,28 @@ public final class ProgramCalls {
     }
 
     private CompletionStage<ByteString> inNewSession(ProgramCall call) {
+        return openSession()
+                .thenCompose(
+                        opened -> {
+                            use(opened);
+                            return inSession(call);
+                        });
+    }
+
+    private CompletionStage<Long> openSession() {
         WriteRequest request =
                 WriteRequest.newBuilder()
                         .setOpenSession(
                                 OpenSession.newBuilder().setLeaseMillis(SESSION_TIMEOUT.toMillis()))
                         .build();
         return HedgedCall.readOnly(loop, () -> service.call(KvMethod.WRITE, request))
-                .thenCompose(
-                        opened -> {
-                            session = opened.getVersion();
-                            sequence = 0;
-                            renewedNanos = loop.nanoTime();
-                            return inSession(call);
-                        });
+                .thenApply(WriteReply::getVersion);
+    }
+
+    private void use(long newSession) {
+        session = newSession;
+        sequence = 0;
+        renewedNanos = loop.nanoTime();
     }
 
     /**

@@ -1,0 +1,116 @@
+package io.quorate.kv.protocol.batch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.Message;
+import io.quorate.kv.protocol.KvMethod;
+import io.quorate.kv.protocol.KvService;
+import io.quorate.kv.protocol.KvSink;
+import io.quorate.kv.protocol.KvStream;
+import io.quorate.kv.v1.ProgramCall;
+import io.quorate.kv.v1.SessionCall;
+import io.quorate.kv.v1.WriteReply;
+import io.quorate.kv.v1.WriteRequest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+/** The session of writes, on a service that answers when the test lets it. */
+class ProgramCallsTest {
+
+    private static final ProgramCall CALL = ProgramCall.getDefaultInstance();
+
+    private final HeldService service = new HeldService();
+    private final ProgramCalls calls = new ProgramCalls(service, service);
+
+    @Test
+    void firstWriteUsesThePreparedSession() {
+        calls.prepareWrites();
+        service.answer(0, 7);
+
+        calls.write(CALL);
+
+        assertThat(service.sessionOf(1)).isEqualTo(numbered(7, 1));
+    }
+
+    @Test
+    void writeDoesNotWaitForThePreparedSession() {
+        calls.prepareWrites();
+        calls.write(CALL);
+        service.answer(1, 8);
+
+        assertThat(service.sessionOf(2)).isEqualTo(numbered(8, 1));
+    }
+
+    /** The next write acknowledges an abandoned one, and can do so only in the same session. */
+    @Test
+    void preparedSessionDoesNotReplaceOneInUse() {
+        calls.prepareWrites();
+        calls.write(CALL);
+        service.answer(1, 8);
+        service.answer(0, 7);
+        service.answer(2, 9);
+
+        calls.write(CALL);
+
+        assertThat(service.sessionOf(3)).isEqualTo(numbered(8, 2));
+    }
+
+    private static SessionCall numbered(long session, long sequence) {
+        return SessionCall.newBuilder()
+                .setSession(session)
+                .setSequence(sequence)
+                .setAcknowledged(sequence - 1)
+                .build();
+    }
+
+    /** Also a loop that runs tasks at once, and whose time stands still. */
+    private static final class HeldService implements KvService, CallLoop {
+        private final List<WriteRequest> requests = new ArrayList<>();
+        private final List<CompletableFuture<Message>> replies = new ArrayList<>();
+
+        void answer(int request, long version) {
+            replies.get(request).complete(WriteReply.newBuilder().setVersion(version).build());
+        }
+
+        SessionCall sessionOf(int request) {
+            return requests.get(request).getSession();
+        }
+
+        // All calls are writes.
+        @SuppressWarnings("unchecked")
+        @Override
+        public <Q extends Message, A extends Message> CompletionStage<A> call(
+                KvMethod<Q, A> method, Q request) {
+            CompletableFuture<Message> reply = new CompletableFuture<>();
+            requests.add((WriteRequest) request);
+            replies.add(reply);
+            return (CompletionStage<A>) reply;
+        }
+
+        @Override
+        public <Q extends Message, A extends Message> KvStream open(
+                KvMethod<Q, A> method, Q request, KvSink<A> sink) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public void execute(Runnable task) {
+            task.run();
+        }
+
+        @Override
+        public Future<?> schedule(Runnable task, long delay, TimeUnit unit) {
+            return new CompletableFuture<>();
+        }
+
+        @Override
+        public long nanoTime() {
+            return 0;
+        }
+    }
+}
