@@ -4,9 +4,12 @@ import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.StandardOutput;
 import io.quorate.cli.local.ClusterFolder;
 import io.quorate.cli.local.Deadline;
+import io.quorate.kv.protocol.KvFrontEndProvider;
+import io.quorate.server.config.ClientProtocols;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -21,7 +24,8 @@ final class ClassArchiveTraining {
                     "kv put key value",
                     "kv get key",
                     "kv put key value --timeout 10",
-                    "kv get key other --json",
+                    "kv put other value --ttl 1h",
+                    "kv get key missing --json",
                     "kv get --prefix k",
                     "kv list",
                     "kv export",
@@ -41,7 +45,7 @@ final class ClassArchiveTraining {
 
     /** Returns the exit code: 0 if all commands worked. */
     int run() {
-        Thread cluster = new Thread(() -> Main.run(out, out, "demo", "--ops", "0"), "cluster");
+        Thread cluster = new Thread(() -> Main.run(out, out, clusterCommand()), "cluster");
         cluster.start();
         try {
             String endpoints = awaitEndpoints();
@@ -60,6 +64,15 @@ final class ClassArchiveTraining {
             cluster.interrupt();
             System.err.println(output);
         }
+    }
+
+    /** The cluster serves all protocols, so that their front ends are archived too. */
+    private static String[] clusterCommand() {
+        List<String> words = new ArrayList<>(List.of("demo", "--ops=0"));
+        for (KvFrontEndProvider protocol : ClientProtocols.further()) {
+            words.add("--set=" + ClientProtocols.listenKey(protocol.name()) + "=localhost:0");
+        }
+        return words.toArray(String[]::new);
     }
 
     /**
