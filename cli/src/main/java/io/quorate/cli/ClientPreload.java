@@ -1,6 +1,5 @@
 package io.quorate.cli;
 
-import io.quorate.cli.command.DaemonThreads;
 import io.quorate.kv.protocol.KvProtocol;
 import java.util.Set;
 
@@ -19,7 +18,10 @@ final class ClientPreload {
     }
 
     static void start() {
-        DaemonThreads.named("preload").execute(ClientPreload::load);
+        // Not DaemonThreads: loading its thread factory would delay both threads by 10 ms.
+        Thread preload = new Thread(ClientPreload::load, "preload");
+        preload.setDaemon(true);
+        preload.start();
     }
 
     private static void load() {
