@@ -18,7 +18,7 @@ final class Backlog {
 
     private final Deque<Frame> frames = new ArrayDeque<>(1);
 
-    /** Only the event loop writes this. */
+    /** The number of bytes left to send. Only the event loop writes it; any thread may read it. */
     private final AtomicLong bytes = new AtomicLong();
 
     /** The number of bytes of the first frame that have been sent. */

@@ -40,7 +40,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Client.Li
     private static final int WRITE_BYTES_MIN = 256;
 
     /**
-     * The lower limit of unread reply bytes that applies before a client authenticates, or while
+     * A stricter limit on unread reply bytes. It applies before a client authenticates, and while
      * memory is short.
      */
     private static final int FEW_UNREAD_BYTES = 64 << 10;
@@ -150,7 +150,10 @@ final class Connection extends ChannelInboundHandlerAdapter implements Client.Li
         return heldBack;
     }
 
-    /** Closes a stalled connection, unless it is waiting for the node. */
+    /**
+     * Closes a connection that has stalled while holding memory. It stays open if the delay is not
+     * the client's fault: the client has read all replies, and is waiting for the node.
+     */
     private void evictIfIdle() {
         if (channel.isOpen() && client.isEvictable() && (unreadBytes > 0 || !isWaitingForNode())) {
             evict();
@@ -251,8 +254,8 @@ final class Connection extends ChannelInboundHandlerAdapter implements Client.Li
             out = channel.alloc().ioBuffer(Math.max(WRITE_BYTES_MIN, expectedBytes));
             content.accept(out);
         } catch (OutOfMemoryError e) {
-            // Does not rethrow, since the caller may be a batch that must still serve its other
-            // connections.
+            // Do not rethrow: the caller may be completing a batch, and must still send the replies
+            // of the batch's other connections.
             out.release();
             LOG.error("closing the RESP connection of {}", channel.remoteAddress(), e);
             close();

@@ -34,8 +34,8 @@ final class RequestReader {
                     "hello");
 
     /**
-     * Commands that a subscriber is never refused for lack of memory. They free memory, or check
-     * the connection.
+     * Commands that are never refused for lack of memory if a subscriber sends them. They either
+     * free memory, or check that the connection is alive.
      */
     private static final Set<String> SUBSCRIBER_CONTROL =
             Set.of("ping", "unsubscribe", "punsubscribe", "sunsubscribe");

@@ -4,7 +4,10 @@ import io.quorate.kv.protocol.FrontEndContext;
 import io.quorate.kv.protocol.KvFrontEnd;
 import io.quorate.kv.protocol.KvFrontEndProvider;
 
-/** The client protocol {@code resp}. Its commands run in the program of the same name. */
+/**
+ * Provides the front end for the client protocol {@code resp}. Its commands run in the state
+ * machine, in the program that is also named {@code resp}.
+ */
 public final class RespFrontEndProvider implements KvFrontEndProvider {
 
     public RespFrontEndProvider() {}

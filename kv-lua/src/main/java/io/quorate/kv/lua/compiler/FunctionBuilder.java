@@ -161,7 +161,10 @@ final class FunctionBuilder {
         return instruction;
     }
 
-    /** Emits an instruction, with the variables that its error messages name as operands. */
+    /**
+     * Emits an instruction. {@code origins} are the variables that its operands came from, which
+     * runtime error messages name.
+     */
     Instruction emit(Op op, int a, int b, List<Variable> origins) {
         lexer.allocate((long) VARIABLE_BYTES * origins.size());
         Instruction instruction = emit(op, a, b);

@@ -1,9 +1,9 @@
 package io.quorate.kv.lua.compiler;
 
 /**
- * The operations of the stack machine. A function's local variables are the lowest values of its
- * stack, and a <em>slot</em> counts from there. {@code a}, {@code b} and {@code constant} are the
- * fields of the {@link Instruction}.
+ * The operations of the stack machine. A function's local variables are at the bottom of its stack,
+ * and a <em>slot</em> is an index from that bottom. {@code a}, {@code b} and {@code constant} are
+ * the fields of the {@link Instruction}.
  */
 public enum Op {
     /** Pushes the constant. */

@@ -1,8 +1,9 @@
 package io.quorate.kv.lua.compiler;
 
 /**
- * An expression that has been parsed, but whose last instruction may be missing: a variable can
- * still be read or assigned, and a call can still yield one value or many.
+ * An expression that has been parsed, but whose last instruction may not be emitted or final yet.
+ * The context decides whether a variable is read or assigned, and whether a call yields one value
+ * or many.
  */
 sealed interface Operand {
 
@@ -23,6 +24,6 @@ sealed interface Operand {
     /** An index expression, with the table in the given slot and the key in the next slot. */
     record Indexed(int slot, Variable table) implements Operand {}
 
-    /** A call or {@code ...}, whose values begin in a slot. */
+    /** A call or {@code ...}, which can yield any number of values, starting at the given slot. */
     record Multiple(int slot, Instruction instruction) implements Operand {}
 }

@@ -46,9 +46,11 @@ public final class Prototype {
     }
 
     /**
-     * Compiles a text, and charges memory for the result. The caller charges {@link #steps}.
+     * Compiles source text, and charges the budget for the memory of the result. The caller must
+     * charge the {@link #steps} for compiling.
      *
-     * @param name the text's name for messages, after {@code @} or {@code =}; or the text itself
+     * @param name the chunk name for error messages, as in Lua: {@code @} or {@code =} followed by
+     *     a name, or else the source text itself
      * @throws LuaError if the text has a syntax error
      */
     public static Prototype compile(String text, String name, Budget budget) {

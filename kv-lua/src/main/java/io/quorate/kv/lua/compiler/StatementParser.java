@@ -171,8 +171,8 @@ final class StatementParser {
     private void repeatLoop(int line) {
         beginLoop();
         int start = function.here();
-        // The condition can see the body's local variables, so they are dropped at the start of the
-        // next iteration.
+        // The "until" condition can see the body's local variables, so they are dropped only at the
+        // start of the next iteration.
         function.emit(Op.TRUNCATE, function.height(), 0);
         statements();
         lexer.expectClosing(Token.UNTIL, Token.REPEAT, line);

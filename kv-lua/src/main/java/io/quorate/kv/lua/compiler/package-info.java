@@ -1,7 +1,7 @@
 /**
  * Compiles Lua 5.1 to the instructions of a stack machine, in one pass and without a syntax tree.
- * Chains of operators, calls and fields are loops, so only nesting needs recursion, and that is
- * counted.
+ * Chains of operators, calls and field accesses are parsed in loops. Only nested constructs need
+ * recursion, and its depth is limited.
  */
 @NullMarked
 package io.quorate.kv.lua.compiler;

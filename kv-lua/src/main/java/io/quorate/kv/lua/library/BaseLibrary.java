@@ -96,8 +96,8 @@ final class BaseLibrary {
     }
 
     /**
-     * {@code collectgarbage}. Only the option {@code count} does anything, since the budget alone
-     * decides when garbage is discounted.
+     * {@code collectgarbage}. Only the option {@code count} does anything: a script cannot trigger
+     * a collection, since the budget decides when to recount the reachable memory.
      */
     private static Object collectGarbage(Call call) {
         String option = call.string(1, "collect");

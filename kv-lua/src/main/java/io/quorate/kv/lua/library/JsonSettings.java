@@ -11,7 +11,8 @@ import java.util.List;
 final class JsonSettings {
 
     /**
-     * The values of an on/off setting. Only {@code encode_invalid_numbers} accepts the third value.
+     * The values of an on/off setting. Only {@code encode_invalid_numbers} also accepts {@code
+     * AS_NULL}.
      */
     static final int OFF = 0;
 

@@ -29,7 +29,10 @@ final class MessagePackLibrary {
         return new MessagePackEncoder(call.budget()).encode(call.from(1));
     }
 
-    /** With a limit or an offset, the first result is the next offset, or -1 at the end. */
+    /**
+     * Decodes values. If a limit or an offset is given, they are preceded by the offset at which to
+     * continue, which is -1 at the end of the input.
+     */
     private static Object unpack(Call call, int limit, int offset) {
         String data = call.string(1);
         if (offset < 0 || limit < 0) {

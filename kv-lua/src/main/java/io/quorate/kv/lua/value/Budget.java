@@ -4,13 +4,14 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /**
- * The limits of one run: steps, memory, and the depth of the Java stack. All three are counted by
- * fixed rules and never measured, so a run ends at the same point on every JVM.
+ * The limits of one run of a script: steps, memory, and the depth of the Java stack. All three are
+ * counted by fixed rules and never measured, so a run ends at the same point on every JVM.
  *
  * <p>Memory is charged before it is allocated. When the total exceeds the limit, a {@link Census}
- * recounts the memory that the script can still reach, so garbage costs only steps. A census cannot
- * see values that only Java variables refer to, so each allocation also counts as <em>held</em>
- * until the interpreter {@linkplain #release releases} it.
+ * recounts the memory that the script can still reach, so garbage costs steps but does not count
+ * against the memory limit. A census cannot see values that only Java variables refer to. So each
+ * allocation also counts as <em>held</em>, and is added to the census's total, until the
+ * interpreter {@linkplain #release releases} it.
  */
 public final class Budget {
 
@@ -131,8 +132,8 @@ public final class Budget {
     }
 
     /**
-     * Stops holding the memory that was allocated since the mark. It must by now be garbage, or
-     * reachable by a census.
+     * Stops counting the memory allocated since {@code mark}, a result of {@link #held}, as held.
+     * That memory must by now be garbage, or be reachable by a {@link Census}.
      */
     public void release(long mark) {
         heldBytes = mark;

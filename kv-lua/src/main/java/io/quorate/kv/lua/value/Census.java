@@ -6,7 +6,10 @@ import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.Set;
 
-/** Adds up the memory that a script can reach, without recursion. */
+/**
+ * Adds up the memory that a script can still reach, like the mark phase of a garbage collector. It
+ * uses no recursion.
+ */
 public final class Census {
 
     /** The size of one slot for a value, including a boxed number. */
@@ -59,7 +62,7 @@ public final class Census {
         }
     }
 
-    /** Counts an array whose first values are in use. */
+    /** Counts an array's full capacity, and the values in its first {@code used} elements. */
     public void addArray(Object[] values, int used) {
         bytes += (long) VALUE_BYTES * values.length;
         steps += values.length - used;

@@ -6,7 +6,10 @@ import org.jspecify.annotations.Nullable;
 /** A value with an identity: a table, a function, a coroutine or a userdata. */
 public abstract class LuaObject {
 
-    /** Identifies the object instead of its address, which would differ between replicas. */
+    /**
+     * Stands in for the object's address in {@code tostring} and as its hash code, since a real
+     * address would differ between replicas.
+     */
     private final int id;
 
     private final boolean isShared;

@@ -65,7 +65,8 @@ public final class LuaTable extends LuaObject {
     }
 
     /**
-     * The value of a field, without a charge. For short names that are constants in the Java code.
+     * The value for a string key, without charging the budget. Use it only for short names that are
+     * constants in the Java code.
      */
     public Object field(String name) {
         return hash == null ? NIL : hash.value(hash.find(name));

@@ -113,7 +113,8 @@ public final class NumberParser {
                 bits = bits * 16 + digit;
                 scale -= isFraction ? 4 : 0;
             } else {
-                // The lowest bit records that digits were dropped, which decides a tie.
+                // Sticky bit: record that a nonzero digit was dropped, so that a value just above a
+                // tie is rounded up.
                 bits |= digit == 0 ? 0 : 1;
                 scale += isFraction ? 0 : 4;
             }

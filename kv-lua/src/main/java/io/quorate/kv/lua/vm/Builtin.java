@@ -28,9 +28,9 @@ public final class Builtin extends LuaObject {
     }
 
     /**
-     * A function of one run.
+     * Creates a function that belongs to one run of a script, and is charged to its budget.
      *
-     * @param retained the values that the body refers to
+     * @param retained the Lua values that the body refers to, so that their memory is counted
      */
     public Builtin(Budget budget, List<Object> retained, Body body) {
         super(budget, OWN_BYTES);

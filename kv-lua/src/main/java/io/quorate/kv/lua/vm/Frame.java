@@ -7,7 +7,7 @@ import io.quorate.kv.lua.value.Values;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A call that has not returned. */
+/** The call frame of a function that has not returned yet. */
 final class Frame {
 
     static final int BYTES = 64;

@@ -15,7 +15,8 @@ import java.util.List;
 
 /**
  * Executes calls, and the instructions that the {@link FastPath} does not handle. Operands stay on
- * the stack until an instruction is done, so that a census during it counts them.
+ * the stack until an instruction is done, so that they count as reachable if the budget recounts
+ * the memory during the instruction.
  */
 final class Interpreter {
 

@@ -76,7 +76,7 @@ public final class Machine {
         return value instanceof Closure;
     }
 
-    /** The function that runs a compiled text. */
+    /** Creates the Lua function that runs a compiled chunk. */
     public Object load(Prototype chunk) {
         return new Closure(chunk, new Cell[0], budget);
     }
@@ -86,7 +86,8 @@ public final class Machine {
     }
 
     /**
-     * Keeps a value visible to a census while the current builtin holds it and calls functions.
+     * Pushes a value onto the Lua stack, so that its memory counts as reachable while the current
+     * builtin holds it in a Java variable and calls other functions.
      *
      * @return a mark for {@link #dropKept}
      */

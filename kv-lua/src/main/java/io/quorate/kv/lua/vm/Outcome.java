@@ -18,14 +18,14 @@ public sealed interface Outcome {
     }
 
     /** The function has returned, or its coroutine has yielded. */
-    // The values are handed on, and never compared.
+    // The array is only passed on; records that hold it are never compared.
     @SuppressWarnings("ArrayRecordComponent")
     record Returned(Object[] values) implements Outcome {}
 
     /**
      * The function has raised an error.
      *
-     * @param source the name of the text in which that happened
+     * @param source the name of the chunk in which the error was raised
      */
     record Failed(Object error, String source, int line) implements Outcome {}
 }

@@ -1,6 +1,7 @@
 /**
- * Runs compiled Lua. A call from Lua to Lua takes no Java stack: frames are objects. Only a call
- * that passes through Java, such as {@code pcall} or a metamethod, is recursion, and is counted.
+ * Runs compiled Lua. A call from Lua to Lua uses no Java stack, since call frames are heap objects.
+ * Only a call that passes through Java, such as {@code pcall} or a metamethod, recurses in Java,
+ * and counts against the budget's depth limit.
  */
 @NullMarked
 package io.quorate.kv.lua.vm;

@@ -14,7 +14,7 @@ import java.util.List;
 /** The jobs that are sent together in one program call, and the pipelines that they come from. */
 final class Batch {
 
-    /** One pipeline's contribution: its jobs end before index {@code end} of the batch. */
+    /** A pipeline that has jobs in this batch. {@code end} is the index after its last job. */
     private record Share(Pipeline pipeline, int end) {}
 
     private final Access access;

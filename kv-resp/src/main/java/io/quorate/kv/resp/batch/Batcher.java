@@ -38,7 +38,10 @@ final class Batcher {
     private final Function<ProgramCall, CompletionStage<ByteString>> program;
     private final Deque<Pipeline> waiting = new ArrayDeque<>();
 
-    /** The pipelines of the last batch that have not sent their next request yet. */
+    /**
+     * The pipelines of the previous batch that have not queued their next request yet. The pacer
+     * may delay the next batch briefly, so that they can join it.
+     */
     private final Set<Pipeline> expected = new HashSet<>();
 
     Batcher(

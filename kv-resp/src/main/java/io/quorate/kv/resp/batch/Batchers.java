@@ -24,7 +24,10 @@ public final class Batchers {
         this(node, executor, ProgramCalls::new);
     }
 
-    /** Creates batchers whose writes are {@link ProgramCalls#settling settled} after an outage. */
+    /**
+     * Creates batchers that keep retrying a write whose outcome is unknown, so that its reply is
+     * not lost in an outage. See {@link ProgramCalls#settling}.
+     */
     public static Batchers settling(KvNode node, EventExecutor executor) {
         return new Batchers(node, executor, ProgramCalls::settling);
     }

@@ -76,8 +76,8 @@ public final class Job {
     }
 
     /**
-     * Adds memory that this job holds in addition to its unit. Call it before the job joins a
-     * pipeline.
+     * Adds to the memory that is counted for this job, beyond the size of its encoded {@link Unit}.
+     * Call it before the job joins a pipeline.
      */
     public Job holding(int bytes) {
         heldBytes += bytes;
@@ -91,8 +91,9 @@ public final class Job {
     }
 
     /**
-     * Holds back the connection's later requests until this one is answered, because its result
-     * changes how they are interpreted, or its reply depends on state that they change.
+     * Makes this job a barrier: the connection's later requests wait until it is answered. Use it
+     * if the job's result changes how later requests are interpreted, or if they could change state
+     * that the job's reply depends on.
      */
     public Job asBarrier() {
         barrier = true;

@@ -20,7 +20,9 @@ public final class Pipeline {
 
     /** The connection that owns a pipeline. */
     public interface Owner {
-        /** A batch has completed: there may be replies to send, and jobs to schedule. */
+        /**
+         * Called when a batch has completed: there may be replies to send, and jobs to schedule.
+         */
         void advance();
 
         /**
@@ -122,8 +124,8 @@ public final class Pipeline {
 
     /**
      * Records that this pipeline's jobs used up the work budget of a batch. Until the pipeline is
-     * empty, the reads at its front are no longer batched with its writes, so that they stay out of
-     * the log.
+     * empty, reads at its front no longer join the batch of a later write. This keeps expensive
+     * reads out of the log, where every replica would execute them.
      */
     void markHeavy() {
         heavy = true;

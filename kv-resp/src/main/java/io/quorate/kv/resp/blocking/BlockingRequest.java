@@ -53,17 +53,21 @@ public interface BlockingRequest {
     Optional<String> competition();
 
     /**
-     * A read that returns how many elements a key has for competing requests: 0 if it has none, or
-     * an error if the request would fail.
+     * Returns the probe for a key: a read-only command that checks whether the key has elements for
+     * this request, without consuming any. Its reply is positive if there are elements, 0 if there
+     * are none, or an error if the request would fail.
      */
     Request probe(Bytes key);
 
-    /** How many competing requests to retry in the next round, after a probe has found elements. */
+    /**
+     * How many waiters of a {@link Line} to retry in its next round, given the probe's positive
+     * reply ({@code found}) and the number of waiters in the previous round ({@code lastTurns}).
+     */
     int turns(long found, int lastTurns);
 
     /**
-     * The amount to assume if a probe returns an error. It is positive if the other waiters must be
-     * retried, so that they fail too.
+     * The number of elements to assume if a {@link #probe} returns an error. It is positive if the
+     * key's other waiters must be retried, so that they get the error too.
      */
     default long amountAfterError() {
         return 0;
@@ -86,8 +90,9 @@ public interface BlockingRequest {
     }
 
     /**
-     * The commands of a retry: the request for this key alone, then its {@link #probe} if it
-     * competes, and then any commands whose replies {@link #answerToRetry} needs.
+     * The commands that retry this request on one key. They are the request restricted to that key,
+     * then the key's {@link #probe} if the request consumes elements, and then any commands whose
+     * replies {@link #answerToRetry} needs.
      */
     List<Request> retry(Bytes key);
 

@@ -57,7 +57,7 @@ final class Line {
         signalled = true;
     }
 
-    /** Records what a probe has found at the key. */
+    /** Sets the size of the next round from the number of elements that a probe has found. */
     void found(BlockingRequest request, long amount) {
         lastTurns = amount == 0 ? 0 : lastTurns;
         nextTurns = amount == 0 ? 0 : request.turns(amount, lastTurns);
@@ -68,8 +68,9 @@ final class Line {
     }
 
     /**
-     * Begins the next round if one is due, and returns its waiters. A waiter that is busy trying
-     * another key is not overtaken; the round then stays due.
+     * Begins the next round if one is due, and returns the waiters to retry, the oldest first. To
+     * keep arrival order, the round stops before the first waiter that is busy with another
+     * attempt. If that leaves the round empty, it stays due.
      */
     List<Waiter> beginRound() {
         int turns = running > 0 ? 0 : Math.max(nextTurns, signalled ? 1 : 0);

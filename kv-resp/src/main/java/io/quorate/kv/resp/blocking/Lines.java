@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
 
-/** The lines of all keys that have waiters. */
+/** The wait queues ({@link Line}s) of all keys on which clients are blocked. */
 final class Lines {
 
     private record Place(int database, Bytes key) {}
@@ -15,8 +15,8 @@ final class Lines {
     private final Map<Place, Map<Object, Line>> byPlace = new HashMap<>();
 
     /**
-     * Appends a waiter to the line of each of its keys. A waiter that only reads competes with
-     * nobody, and gets separate lines.
+     * Appends a waiter to the line of each of its keys. A waiter that consumes nothing (XREAD) does
+     * not compete with other waiters, so it gets a line of its own for each key.
      */
     void join(Waiter waiter) {
         Object name = waiter.request.competition().map(Object.class::cast).orElse(waiter);

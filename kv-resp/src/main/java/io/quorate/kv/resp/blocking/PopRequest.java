@@ -19,8 +19,8 @@ record PopRequest(Request request, Source source, int firstKey, int keysEnd, lon
         implements BlockingRequest {
 
     /**
-     * One round tries to pop only this fraction (one in so many) of a key's elements. Other nodes
-     * have waiters too, and should not all try to take everything.
+     * A round retries one waiter for every this many elements of the key, and at least one. Other
+     * nodes may have waiters for the same key, so no node should try to pop all elements.
      */
     private static final int SHARE_OF_NODE = 4;
 

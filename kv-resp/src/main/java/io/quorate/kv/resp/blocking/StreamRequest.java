@@ -20,7 +20,7 @@ record StreamRequest(StreamRead read) implements BlockingRequest {
     static Optional<BlockingRequest> parse(Request request) {
         StreamRead read = StreamRead.parse(request);
         List<Bytes> ids = request.from(read.firstKey() + read.keys().size());
-        // A consumer that asks for its pending entries always gets an answer.
+        // XREADGROUP with an id other than ">" reads pending entries, and never blocks.
         boolean mayBlock =
                 read.blockMillis() != StreamRead.NOT_BLOCKING
                         && (read.group() == null || ids.stream().allMatch(NEW_ENTRIES::equals));

@@ -13,7 +13,10 @@ import org.jspecify.annotations.Nullable;
 /** One blocking request of a client, from its first attempt until its reply. */
 public final class Waiter {
 
-    /** The connection that waits. Both methods are called on the event loop of the waiters. */
+    /**
+     * The connection of the blocked client. Both methods are called on the event loop of {@link
+     * Waiters}.
+     */
     public interface Caller {
         /**
          * Sends the reply.
@@ -50,13 +53,16 @@ public final class Waiter {
      */
     boolean isOwedAttempt;
 
-    /** The line whose round has started the running attempt; null if no round has. */
+    /** The line in whose current round this waiter is being retried; null if it is in no round. */
     @Nullable Line turn;
 
     @Nullable DetachedJobs attempt;
     @Nullable Future<?> timer;
 
-    /** An action that ends the wait. It runs if the running attempt finds nothing. */
+    /**
+     * The action that ends the wait, if a timeout or an interrupt came during an attempt. It runs
+     * only if that attempt finds nothing.
+     */
     @Nullable Runnable ending;
 
     public Waiter(BlockingRequest request, int database, boolean resp3, Caller caller) {

@@ -229,7 +229,8 @@ public final class Waiters implements EventConsumer {
     }
 
     /**
-     * Ends a waiter's turn, if it has one, with the replies to its attempt and the probe after it.
+     * Ends the waiter's part in a round, if it is in one. The replies to its attempt and to the
+     * probe that followed determine the size of the line's next round.
      */
     private static void endTurn(Waiter waiter, Bytes reply, Bytes probed) {
         Line line = waiter.endTurn();
@@ -247,7 +248,10 @@ public final class Waiters implements EventConsumer {
         }
     }
 
-    /** Ends a turn that has learned nothing about the key, so that the next waiter gets a turn. */
+    /**
+     * Ends the waiter's part in a round without a result. The key may still have elements, so
+     * another round becomes due.
+     */
     private static void passTurn(Waiter waiter) {
         Line line = waiter.endTurn();
         if (line != null) {

@@ -40,7 +40,7 @@ final class BlockedCall implements Waiter.Caller {
         client.block(this);
     }
 
-    /** Ends the wait with an error if the client has lost the role for its command. */
+    /** Ends the wait with an error if the client no longer has the role that its command needs. */
     void checkRole() {
         try {
             command.role().ifPresent(role -> client.identity().require(role, command.name()));

@@ -145,8 +145,8 @@ public final class Client {
     }
 
     /**
-     * Whether this is a RESP2 subscriber. It could not distinguish replies from messages, so only a
-     * few commands are allowed.
+     * Whether this is a RESP2 client with subscriptions. In RESP2, a client cannot distinguish
+     * replies from pub/sub messages, so only a few commands are allowed.
      */
     boolean isRestricted() {
         return !resp3 && isSubscribed();
@@ -216,9 +216,9 @@ public final class Client {
     }
 
     /**
-     * Checks whether a subscriber or a blocked client has lost its role, or the node will get no
-     * more events. It is called every second, since such a client sends no requests that would
-     * trigger the checks.
+     * Checks that a subscriber or a blocked client is still authorized, and closes the connection
+     * if this node has stopped or is not a member, and so gets no more events. It is called every
+     * second, since such a client sends no requests that would trigger these checks.
      */
     public void checkWhileWaiting() {
         if (blocked == null && !isSubscribed()) {
@@ -375,7 +375,8 @@ public final class Client {
                 "psub=" + subscriptions(SubscriptionKind.PATTERN),
                 "ssub=" + subscriptions(SubscriptionKind.SHARD_CHANNEL),
                 "multi=" + transaction.length(),
-                // Client libraries fail without these buffer sizes, which are not tracked here.
+                // These buffer sizes are not tracked, but client libraries fail if they are
+                // missing.
                 "qbuf=0 qbuf-free=0 argv-mem=0 obl=0 oll=0 omem=0 tot-mem=0",
                 "cmd=" + lastCommand,
                 "resp=" + (resp3 ? 3 : 2),

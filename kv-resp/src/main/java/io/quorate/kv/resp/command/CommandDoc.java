@@ -56,7 +56,10 @@ record CommandDoc(
         }
     }
 
-    /** The keys at fixed places; all numbers are 0 if there are none. */
+    /**
+     * The first position, last position and step of the keys at fixed argument positions; all three
+     * are 0 if the command has no such keys.
+     */
     KeySpec.Range fixedKeys() {
         return !keys.isEmpty() && keys.get(0) instanceof KeySpec.Range range
                 ? range

@@ -15,8 +15,8 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * One EXEC. Its data commands run in the program as one {@link Unit}; its local commands run
- * afterwards.
+ * One EXEC. Its data commands run in the program as one {@link Unit}; the commands that this node
+ * answers by itself run afterwards.
  */
 final class ExecRequest {
 
@@ -87,8 +87,9 @@ final class ExecRequest {
         for (Planned command : commands) {
             Plan plan = command.plan();
             Bytes answer = plan.access().isPresent() ? replies.next() : Bytes.EMPTY;
-            // SELECT runs even beyond the reply limit, because the transaction's later commands
-            // have already used its database.
+            // Once the reply is too large, local commands fail instead of running. SELECT still
+            // runs, since the transaction's later commands have already used the database that it
+            // selects.
             boolean runs =
                     !plan.isLocal()
                             || localBytes < ProgramContext.REPLY_BYTES_MAX

@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Authenticates and authorizes one client. A granted role is cached only for one group of requests,
- * so revoking a token also affects open connections.
+ * Authenticates and authorizes one client. A granted role is cached only for the requests that
+ * arrived together, so revoking a token also affects open connections.
  */
 final class Identity {
 

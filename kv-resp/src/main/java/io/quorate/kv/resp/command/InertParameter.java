@@ -40,7 +40,9 @@ record InertParameter(String name, String initial) {
                 : name.replace("listpack", "ziplist");
     }
 
-    /** Throws a {@link RespError} unless a value is of the same kind as the initial one. */
+    /**
+     * Throws a {@link RespError} unless the value has the parameter's type: a number, or yes/no.
+     */
     void check(String givenName, String value) {
         if (NUMBER.matcher(initial).matches()) {
             if (!NUMBER.matcher(value).matches()) {

@@ -6,9 +6,9 @@ import io.quorate.kv.resp.wire.Text;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notifies one subscriber of {@code +switch-master} of a new leader, as a sentinel would. These
- * messages reflect this node's own view, so they do not go through the log, and pattern
- * subscriptions do not receive them.
+ * Tells one subscriber of the channel {@code +switch-master} when the leader changes, as Redis
+ * Sentinel would. These messages reflect this node's own view, so they do not go through the log,
+ * and pattern subscriptions do not receive them.
  */
 final class LeaderNotices {
 

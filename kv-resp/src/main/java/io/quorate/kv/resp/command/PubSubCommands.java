@@ -120,9 +120,11 @@ final class PubSubCommands {
     }
 
     /**
-     * A connection's first subscription reads the current version with a linearizable read, and
-     * receives only later messages, so a lagging node delivers no old ones. Further subscriptions
-     * take effect at once, since client libraries send them without waiting for the confirmation.
+     * Subscribes to channels or patterns. A connection's first subscription gets the store's
+     * current version with a linearizable read. The connection receives only messages after that
+     * version, so a lagging node cannot deliver messages from before the subscription. Further
+     * subscriptions take effect at once, since client libraries send them without waiting for the
+     * confirmation.
      */
     private static Job subscribe(Client client, SubscriptionKind kind, Request request) {
         if (client.subscriber().hasBegun()) {

@@ -29,7 +29,7 @@ record Topology(
 
     record Node(int number, String host, int port) {
 
-        /** Clients expect 40 hexadecimal digits. */
+        /** The node's id in the form that Redis clients expect: 40 hexadecimal digits. */
         String id() {
             return String.format(Locale.ROOT, "%040x", number);
         }

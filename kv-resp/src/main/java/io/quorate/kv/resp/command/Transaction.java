@@ -68,13 +68,14 @@ final class Transaction {
     }
 
     /**
-     * Records the stamps that the program returned for the keys of a WATCH, and returns the reply.
-     * A key that is already watched keeps its first stamp.
+     * Records the watched keys of a WATCH with their stamps, and returns the reply. A stamp comes
+     * from the program, and changes whenever its key does. A key that is already watched keeps its
+     * first stamp.
      */
     Bytes watch(int database, List<Bytes> keys, Bytes stamps) {
         int size = Unit.Watch.STAMP_BYTES;
         for (int i = 0; i < keys.size(); i++) {
-            // A slice would keep the reply of the whole batch in memory.
+            // Copy the stamp: a slice would keep the reply of the whole batch in memory.
             Bytes stamp = Bytes.wrap(stamps.slice(i * size, (i + 1) * size).toByteArray());
             Unit.Watch watch = new Unit.Watch(database, keys.get(i), stamp);
             Key key = new Key(database, watch.key());
@@ -87,8 +88,8 @@ final class Transaction {
     }
 
     /**
-     * Records that a WATCH failed. The client may have pipelined EXEC already, which must not run
-     * unguarded.
+     * Records that a WATCH failed, so that the next EXEC fails too. The client may have pipelined
+     * that EXEC already, and it must not run without the watch.
      */
     Bytes watchFailed(RespError error) {
         missesWatch = true;

@@ -13,7 +13,8 @@ public enum Access {
     WRITE;
 
     /**
-     * The access of a transaction that has a command with this access and a command with the other.
+     * Combines the accesses of two commands of a transaction: WRITE takes precedence over SEARCH,
+     * and SEARCH over READ.
      */
     public Access and(Access other) {
         return compareTo(other) >= 0 ? this : other;

@@ -21,8 +21,8 @@ public interface Budget {
     long STEPS_MAX = 1L << 29;
 
     /**
-     * A call starts no further unit once it has done this much work, or has built replies of this
-     * size.
+     * A program call starts no further unit (command or transaction) once it has done {@code
+     * BATCH_STEPS} of work, or has built {@code BATCH_REPLY_BYTES} of replies.
      */
     long BATCH_STEPS = 1L << 24;
 

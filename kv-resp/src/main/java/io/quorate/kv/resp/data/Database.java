@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The keys of one numbered database, during one program call.
  *
- * <p>WATCH must detect a key that was created and then removed. So deleting a key, or giving it a
- * deadline, writes the current version to a removal marker. Keys share 65,536 markers by hash, so
- * the markers need no garbage collection.
+ * <p>WATCH must detect a key that was created and then removed, although no entry is left. So
+ * deleting a key, or giving it a deadline, writes the store's current version to a row called a
+ * removal marker. All keys share 65,536 markers by hash, so the markers need no garbage collection.
  */
 public final class Database {
 
@@ -28,7 +28,7 @@ public final class Database {
     private final int tableNumber;
     private final CachedTable table;
 
-    /** The offset of {@link #nowMillis} from Unix time. */
+    /** The store's version at this database's last flush or swap; 0 if there was none. */
     private final long resetVersion;
 
     /** The collections that the running command has opened. */

@@ -65,8 +65,8 @@ public final class Databases {
     }
 
     /**
-     * Deletes a bounded number of the pages of deleted collections, and requests a wake-up if more
-     * remain.
+     * Deletes a bounded number of the pages of deleted collections. If more remain, it schedules
+     * another run with {@link ProgramContext#wakeAt}.
      */
     public static void sweep(ProgramContext context) {
         new PageStore(context).sweep();

@@ -12,8 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The stored pages of all trees, and the bookkeeping that deletes them after their key is gone. The
- * plain table {@code pages} has these rows, with big-endian numbers:
+ * The stored pages of all trees, and their garbage collection. Once a tree's key is gone, a
+ * background task called a sweep deletes its pages. The {@link PlainTable} {@code pages} has these
+ * rows, with big-endian numbers:
  *
  * <ul>
  *   <li>{@code p tree number}: a page.
@@ -26,7 +27,7 @@ import java.util.Optional;
  *       to delete: a page, followed by the key of the tree's owner row if it still has one; or an
  *       owner row with an outdated flush id.
  *   <li>{@code c}: the key up to which all sweeps are done, so that no scan passes over them again.
- *   <li>{@code n}: the last id.
+ *   <li>{@code n}: the last id that was allocated, for a tree or a flush.
  * </ul>
  *
  * <p>Invariant: every tree with pages has an owner row or a sweep, and a new sweep is due after the
@@ -42,10 +43,16 @@ final class PageStore {
     private static final Bytes LAST_ID = Bytes.utf8("n");
     private static final int PAGE_KEY_BYTES = 1 + 2 * Long.BYTES;
 
-    /** Trees that are deleted within this time share a wake-up. */
+    /**
+     * The delay before a deleted tree's pages are swept, so that one wake-up of the program can
+     * handle all trees that are deleted within this time.
+     */
     private static final long SWEEP_DELAY_MILLIS = 100;
 
-    /** The most sweeps in one wake-up, and the most rows that each of them deletes. */
+    /**
+     * The most sweeps that run in one wake-up of the program, and (below) the most rows that each
+     * sweep deletes in it.
+     */
     private static final int SWEEPS_OF_STEP = 32;
 
     private static final int ROWS_OF_SWEEP = 512;

@@ -49,7 +49,7 @@ public final class ScanPage {
     }
 
     /**
-     * The command {@code name key cursor [MATCH pattern] [COUNT count]} for one type of collection.
+     * Creates HSCAN, SSCAN or ZSCAN: {@code name key cursor [MATCH pattern] [COUNT count]}.
      *
      * @param fill fills the page from a non-empty collection. It calls {@link #addFrom}, or calls
      *     {@link #add} for each member to return a small collection whole

@@ -3,7 +3,10 @@ package io.quorate.kv.resp.data;
 import io.quorate.api.Bytes;
 import java.nio.ByteBuffer;
 
-/** A number that CONFIG SET changes for the whole cluster. Each has a row in {@code meta}. */
+/**
+ * A numeric setting that CONFIG SET changes for the whole cluster. Each is stored in a row of the
+ * table {@code meta}.
+ */
 public enum Threshold {
     /**
      * How many stream entries approximate trimming deletes as one block; 0 if only the block's size

@@ -336,7 +336,10 @@ public final class Tree {
         }
     }
 
-    /** Adds a level if the root is too large, and removes levels whose only page is small. */
+    /**
+     * Adds a level if the root is too large. While the root has only one child and that child is
+     * small, the child becomes the root.
+     */
     private void resizeRoot() {
         while (root.needsSplit() || (root.isLeaf() && root.bytes() > root.bytesMax())) {
             id = id == NO_ID ? pages.newTreeId() : id;

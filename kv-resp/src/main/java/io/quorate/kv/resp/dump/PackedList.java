@@ -16,7 +16,7 @@ final class PackedList {
     static final int LISTPACK_STRING_32 = 0xf0;
     static final int LISTPACK_INT_64 = 0xf4;
 
-    /** In a header, this count means this many entries or more. */
+    /** The largest entry count that a header can hold. It means "this many entries or more". */
     static final int MANY = 0xffff;
 
     private static final int ZIPLIST_LONG_PREVIOUS = 0xfe;
@@ -32,7 +32,7 @@ final class PackedList {
         require(in.littleEndian(Integer.BYTES) == packed.size());
         require(Byte.toUnsignedInt(packed.get(packed.size() - 1)) == END);
         if (isZiplist) {
-            // The offset of the last entry.
+            // Skip the offset of the last entry.
             in.littleEndian(Integer.BYTES);
         }
         this.declared = (int) in.littleEndian(Short.BYTES) & MANY;

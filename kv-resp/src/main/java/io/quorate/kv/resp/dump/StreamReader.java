@@ -50,7 +50,7 @@ final class StreamReader {
         StreamId maxDeletedId = new StreamId(0, 0);
         long entriesAdded = items;
         if (hasCounters) {
-            // The id of the first item.
+            // Skip the id of the first item.
             id();
             maxDeletedId = id();
             entriesAdded = in.number();
@@ -83,7 +83,7 @@ final class StreamReader {
 
     private void readItems(StreamId base, PackedList entries, ValueVisitor visitor) {
         long expected = items + entries.nextInteger();
-        // The number of deleted items.
+        // Skip the number of deleted items.
         entries.nextInteger();
         List<Bytes> shared = strings(entries, 1);
         require(entries.nextInteger() == 0);
@@ -97,7 +97,7 @@ final class StreamReader {
                     (flags & SHARED_FIELDS) == 0
                             ? strings(entries, 2)
                             : withValues(shared, entries);
-            // The number of entries of this item, for reading backward.
+            // Skip this item's count of listpack entries, which is for reading backward.
             entries.nextInteger();
             if ((flags & DELETED) == 0) {
                 require(!fields.isEmpty());
@@ -146,8 +146,8 @@ final class StreamReader {
             consumers.add(consumer(unclaimed));
         }
         if (encoding.includes(RdbType.STREAM_WITH_RELEASED_ITEMS)) {
-            // Released items have no consumer, but Quorate needs one, so they go to a consumer with
-            // an empty name.
+            // Pending items that XNACK has released have no consumer. Quorate needs one, so they go
+            // to a consumer with an empty name.
             List<Pending> released = claim(unclaimed);
             if (!released.isEmpty()) {
                 consumers.add(new Consumer(Bytes.EMPTY, 0, released));

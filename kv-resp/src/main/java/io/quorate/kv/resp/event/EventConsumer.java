@@ -6,8 +6,8 @@ import io.quorate.kv.resp.data.Event;
 public interface EventConsumer {
 
     /**
-     * Whether the consumer currently needs events. The applying thread calls this, and drops events
-     * while it is false.
+     * Whether the consumer currently needs events. The thread that applies the log calls this, and
+     * drops events while it is false.
      */
     boolean isListening();
 
@@ -19,6 +19,6 @@ public interface EventConsumer {
      */
     void onGap(long version);
 
-    /** Ends a series of events. */
+    /** Called after each batch of events, so that the consumer can send its buffered output. */
     default void flush() {}
 }

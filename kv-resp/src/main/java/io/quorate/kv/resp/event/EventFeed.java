@@ -10,8 +10,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Queues events for one {@link EventConsumer}, so that the applying thread never waits for clients.
- * If the event loop falls too far behind, events are dropped, and the consumer gets a gap.
+ * Queues events for one {@link EventConsumer}, so that the thread that applies the log never waits
+ * for clients. If the event loop falls too far behind, events are dropped, and {@link
+ * EventConsumer#onGap} reports the loss.
  */
 public final class EventFeed implements ProgramListener {
 

@@ -9,8 +9,8 @@ import java.util.Set;
 /**
  * A circle or a box that a search covers, without its center.
  *
- * @param halfWidth the radius, or half of the box's width, in the unit
- * @param unit the length in meters of the client's unit of distance
+ * @param halfWidth the radius, or half of the box's width, in the client's unit of distance
+ * @param unit the length of that unit in meters
  */
 record Shape(boolean isCircle, double halfWidth, double halfHeight, double unit) {
 

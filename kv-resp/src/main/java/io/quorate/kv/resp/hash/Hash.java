@@ -45,9 +45,10 @@ public final class Hash {
     }
 
     /**
-     * Whether the hash has at most {@code fieldsMax} fields, and no field or value longer than
-     * {@code bytesMax}. A hash that is no longer compact fits only if a limit is above its default,
-     * since Redis never converts a hash back.
+     * Whether Redis would store this hash as a listpack under the given limits: at most {@code
+     * fieldsMax} fields, and no field or value longer than {@code bytesMax}. Redis never converts a
+     * hash back to a listpack, so a hash that has once exceeded the default limits fits only if one
+     * of the given limits is above its default.
      */
     public boolean fits(long fieldsMax, long bytesMax) {
         boolean isRaised = fieldsMax > COMPACT_FIELDS_MAX || bytesMax > COMPACT_BYTES_MAX;

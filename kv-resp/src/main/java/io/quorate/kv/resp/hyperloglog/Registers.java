@@ -5,7 +5,8 @@ import java.util.Arrays;
 
 /**
  * The registers of a HyperLogLog, one byte each. The low bits of an element's hash select a
- * register, which keeps the highest position of the first 1 in the other bits.
+ * register. The element's rank is the position of the first 1 in the remaining bits, and the
+ * register keeps the highest rank that it has seen.
  *
  * <p>The estimator is that of Otmar Ertl, "New cardinality estimation algorithms for HyperLogLog
  * sketches" (2017).

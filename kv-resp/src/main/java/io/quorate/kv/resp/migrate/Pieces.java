@@ -21,7 +21,10 @@ final class Pieces implements ValueVisitor {
 
     private static final int BYTES_MAX = 256 << 10;
 
-    /** Bounds the memory for one string of a dump. No cluster takes an element of this size. */
+    /**
+     * The longest string that is read from a dump, which bounds the memory. No cluster would accept
+     * an element this large anyway.
+     */
     private static final long STRING_BYTES_MAX = 64 << 20;
 
     private final TemporaryKey key;

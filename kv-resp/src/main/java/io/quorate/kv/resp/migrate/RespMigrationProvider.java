@@ -7,7 +7,7 @@ import io.quorate.kv.migration.MigrationTarget;
 import java.util.List;
 import java.util.Map;
 
-/** {@code quorate migrate redis}. */
+/** Implements {@code quorate migrate redis}, which copies a Redis server's keys to a cluster. */
 public final class RespMigrationProvider implements MigrationProvider {
 
     static final String REPLACE = "--replace";

@@ -92,7 +92,7 @@ final class Tally {
         target.showProgress(done, Math.max(done, expected));
     }
 
-    /** The start of a key, with the escapes that redis-cli takes within double quotes. */
+    /** A key for display: truncated if long, and escaped as in a quoted string of redis-cli. */
     private static String printable(Bytes key) {
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < Math.min(key.size(), NAME_BYTES_MAX); i++) {

@@ -5,8 +5,8 @@ import io.quorate.kv.program.ProgramContext;
 import io.quorate.kv.resp.data.Budget;
 
 /**
- * The budget of {@link RespVersion#V1}: all units of a call share it, and it counts only what the
- * commands see.
+ * The budget of {@link RespVersion#V1}. All units of a call share it. It counts only the work that
+ * the commands charge, not the store's internal work, such as skipping expired keys.
  */
 final class CallBudget implements Budget {
 

@@ -14,10 +14,10 @@ import java.util.Random;
 /**
  * Runs the units of one call so that a unit that exceeds a limit affects no other.
  *
- * <p>That is rare, so there is no savepoint before each unit. Instead, all changes of the call are
- * discarded, and the earlier units run again. This is cheap, since the call would already have
- * stopped if they had done much work. It gives the same results, since they get the same random
- * numbers.
+ * <p>Units rarely exceed a limit, so there is no savepoint before each unit. When one does, all
+ * changes of the call are discarded, and the units before it run again. The rerun is cheap: had
+ * those units done much work, the call would have stopped after them. It gives the same results,
+ * since it uses the same random seed.
  */
 final class IsolatedUnits {
 

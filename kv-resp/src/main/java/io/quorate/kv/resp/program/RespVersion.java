@@ -32,13 +32,14 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The versions of {@link RespProgram}, the oldest first. Logs name the version of each call, so a
- * released version never changes: not its commands, their replies, their stored data or their
- * charges.
+ * The versions of {@link RespProgram}, the oldest first. The log records the version of each call,
+ * and a replay must give the same results. So a released version never changes: not its commands,
+ * their replies, their stored data or the work that they are charged.
  *
  * <p>A version has the commands of the one before it, and those that it lists. A listed command
- * replaces an earlier one of the same name. Until all members have a version, calls run an earlier
- * one, which refuses the units with a new command; see {@link Unit#needing}.
+ * replaces an earlier one of the same name. Until all members of the cluster support a version,
+ * calls run an earlier version, which refuses any unit that contains a newer command; see {@link
+ * Unit#needing}.
  */
 enum RespVersion {
 
@@ -78,7 +79,10 @@ enum RespVersion {
         }
     },
 
-    /** All work of the store is charged, and a unit that exceeds a limit is refused alone. */
+    /**
+     * Also charges the store's internal work. A unit that exceeds a limit is refused without
+     * failing the other units of the call.
+     */
     V2,
 
     /** Collections, streams, scripts, pub/sub and key-space events. */

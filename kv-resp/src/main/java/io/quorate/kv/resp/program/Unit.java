@@ -8,12 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Commands that the program executes atomically, unless a watched key has changed: a single
- * command, or a transaction.
+ * A single command or a transaction, which the program executes atomically. It is not executed if a
+ * watched key has changed.
  */
 public record Unit(boolean resp3, List<Watch> watches, List<Step> steps) {
 
-    /** A watched key, with the stamp that WATCH read for it. */
+    /** A watched key, with the stamp (change token) that WATCH read and that EXEC compares. */
     public record Watch(int database, Bytes key, Bytes stamp) {
 
         public static final int STAMP_BYTES = 2 * Long.BYTES;

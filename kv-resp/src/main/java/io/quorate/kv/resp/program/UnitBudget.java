@@ -22,8 +22,9 @@ public final class UnitBudget implements Budget {
     private static final long BATCH_VALUE_BYTES = 1 << 20;
 
     /**
-     * Changes up to this total size, including an overhead for each key, are negligible compared
-     * with the limit of a call.
+     * If the earlier units have changed at most this many bytes, including an overhead for each
+     * key, then a unit that exceeds a limit is refused. Otherwise it may be retried in a call of
+     * its own, since the earlier units may have used up the call's limit on changes.
      */
     private static final long FEW_CHANGED_BYTES = 64 << 10;
 
@@ -32,7 +33,7 @@ public final class UnitBudget implements Budget {
     private final Work work;
     private final long firstStep;
 
-    /** The encoded size of the earlier units' results, and of the current unit's. */
+    /** The encoded size of the earlier units' results. {@code unitBytes} is the current unit's. */
     private long earlierBytes;
 
     private long unitBytes;
@@ -83,12 +84,12 @@ public final class UnitBudget implements Budget {
 
     @Override
     public void beginScan() {
-        // The context charges scans.
+        // Nothing to do: the ProgramContext charges for scans itself.
     }
 
     @Override
     public void scanned(Keyspace.Item item) {
-        // The context charges scans.
+        // Nothing to do: the ProgramContext charges for scans itself.
     }
 
     @Override

@@ -30,8 +30,8 @@ public record UnitResult(Kind kind, List<Bytes> replies) {
     }
 
     /**
-     * The kinds, indexed by their codes in a reply. Sessions store replies, so the codes must not
-     * change.
+     * The kinds, indexed by their codes in a reply. Client sessions store replies to answer
+     * retries, so the codes must not change.
      */
     private static final List<Kind> BY_CODE =
             List.of(Kind.WATCH_FAILED, Kind.RAN, Kind.REFUSED, Kind.SEND_ALONE);

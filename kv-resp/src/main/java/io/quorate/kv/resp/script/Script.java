@@ -51,7 +51,7 @@ record Script(String sha, Bytes text, Prototype code, Writes writes) {
             Prototype code =
                     Prototype.compile(
                             source, "@user_script", new Budget(steps -> {}, MEMORY_BYTES_MAX));
-            // A slice would keep the whole batch in memory.
+            // Copy the text: a slice would keep the whole batch in memory.
             return new Script(sha, Bytes.wrap(text.toByteArray()), code, writes);
         } catch (LuaError | MemoryLimitException e) {
             throw new RespError("ERR Error compiling script (new function): " + e.getMessage());

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Runs the commands of one script, as a client with a database and a protocol of its own. */
+/**
+ * Runs the commands that one script calls. Like a client, a script has its own selected database
+ * and RESP version.
+ */
 final class ScriptClient {
 
     private static final int COMMAND_STEPS = 256;
@@ -64,8 +67,8 @@ final class ScriptClient {
     }
 
     /**
-     * Implements {@code redis.acl_check_cmd}: whether the role that the script requires also allows
-     * this command.
+     * Implements {@code redis.acl_check_cmd}: returns false only if the script is read-only and the
+     * command writes.
      *
      * @throws RespError if there is no such command
      */

@@ -34,7 +34,7 @@ final class ScriptGlobals {
      */
     private static final int ARGUMENT_DIGITS = 17;
 
-    /** A command may be as large as a reply. */
+    /** The size limit of a command that a script calls. It equals the limit of a reply. */
     private static final int COMMAND_BYTES_MAX = ProgramContext.REPLY_BYTES_MAX;
 
     private static final int ARGUMENT_BYTES = 64;

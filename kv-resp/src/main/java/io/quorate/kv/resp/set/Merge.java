@@ -64,7 +64,7 @@ final class Merge {
         }
     }
 
-    /** The size of all buffers when they were last filled. */
+    /** The number of keys in all cursors' buffers, counted when each buffer was last filled. */
     private long heldKeys;
 
     private long heldBytes;

@@ -23,8 +23,8 @@ record KeyPattern(Bytes prefix, @Nullable Bytes suffix, @Nullable Bytes field) {
     private static final String ARROW = "->";
 
     /**
-     * The steps charged for each byte that is read. A call caches the keys that it reads, and this
-     * cost makes the limit on work also limit that cache.
+     * The steps charged for each byte that a lookup reads. A program call caches the keys that it
+     * reads, so this charge makes the work limit also bound the size of that cache.
      */
     private static final int HELD_BYTE_STEPS = 8;
 

@@ -47,7 +47,7 @@ final class Sort {
     private final Tree tree;
     private final long size;
 
-    /** The positions in the order that LIMIT selects. */
+    /** The range of the sorted result that LIMIT selects. */
     private final Ranks selected;
 
     /**
@@ -77,7 +77,8 @@ final class Sort {
      * visited.
      */
     void forEach(Consumer<Bytes> action) {
-        // A set is sorted anyway: it has no order to keep, and scripts need a deterministic one.
+        // A set is sorted even if BY asks to skip sorting: it has no order of its own to keep, and
+        // scripts need a deterministic one.
         if (options.keepsOrder && type != Type.SET) {
             visit(
                     new Ranks(0, size)
@@ -140,8 +141,8 @@ final class Sort {
     }
 
     /**
-     * Whether a weight fits into a double without overflow or underflow. SORT requires that,
-     * although the bounds of a range need not fit.
+     * Whether a weight fits into a double without overflow or underflow. SORT needs this extra
+     * check, since {@link Doubles#parseLeniently} accepts such numbers.
      */
     private static boolean isInRange(Bytes weight, double magnitude) {
         if (magnitude != 0 && Double.isFinite(magnitude)) {

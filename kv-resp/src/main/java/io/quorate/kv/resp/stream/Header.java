@@ -4,7 +4,7 @@ import io.quorate.api.Bytes;
 import java.nio.ByteBuffer;
 
 /**
- * What a stream remembers about entries that it may no longer have.
+ * The metadata of a stream, which is kept even when its entries are deleted.
  *
  * @param maxDeletedId the highest id that XDEL has deleted; trimming does not change it
  */

@@ -3,9 +3,9 @@ package io.quorate.kv.resp.stream;
 import java.util.OptionalLong;
 
 /**
- * Computes how many entries a consumer group has read and has still to read, from a stream's
- * counters. As in Redis, a number is unknown if deleted entries may lie in the range that it
- * counts.
+ * Computes from a stream's counters how many entries a consumer group has read, and how many
+ * remain. As in Redis, a count is unknown if entries may have been deleted from the range that it
+ * covers.
  */
 record Progress(Header header, long length, StreamId firstId) {
 

@@ -16,9 +16,9 @@ import java.util.Objects;
 final class ReadCommands {
 
     /**
-     * The reply to a read that blocks, or that asks for a group's new entries, ends early at this
-     * size. Such clients read in a loop, and a long backlog must not make each of their requests
-     * fail.
+     * The size at which a reply stops taking more entries, for XREAD with BLOCK and for XREADGROUP
+     * with {@code >}. Such clients read in a loop, so they get the rest later. Without this cap, a
+     * long backlog would make each of their requests exceed the reply limit and fail.
      */
     private static final int FULL_BYTES = 4 << 20;
 
@@ -90,7 +90,7 @@ final class ReadCommands {
 
     private void serve(Source source) {
         StoredStream stream = source.stream();
-        // A request may name a stream twice, so the group is read again.
+        // Reload the group: if the request names this stream twice, the first read has changed it.
         ConsumerGroup group = read.group() == null ? null : stream.group(read.group());
         Elements entries = new Elements(db.budget(), reply);
         boolean isHistory = group != null && !source.after().equals(UNDELIVERED);

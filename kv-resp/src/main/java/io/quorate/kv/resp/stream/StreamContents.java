@@ -49,8 +49,8 @@ public record StreamContents(
         }
 
         /**
-         * Counts strings. Four short strings take about as much heap as one element of a {@link
-         * Ranking}.
+         * Counts strings against the memory limit of {@link Ranking#checkMemory}. Four short
+         * strings take about as much heap as one element of a {@link Ranking}.
          */
         void addStrings(int count) {
             strings += count;

@@ -155,7 +155,8 @@ public final class Subscriptions implements EventConsumer {
     Frame frame(boolean resp3, SubscriptionKind kind, List<Bytes> parts) {
         Reply message = new Reply(resp3).push(1 + parts.size()).bulk(kind.word("message"));
         parts.forEach(message::bulk);
-        // The buffer of a reply can be twice as large as its content.
+        // Copy to an array of the exact size: a reply's buffer can be twice as large as its
+        // content.
         return new Frame(Bytes.wrap(message.bytes().toByteArray()), memory);
     }
 

@@ -17,8 +17,8 @@ public final class RequestDecoder {
     private static final int LINE_BYTES_MAX = 64 << 10;
 
     /**
-     * The longest string that is skipped in an oversized request, which is then refused. A longer
-     * string closes the connection.
+     * The longest bulk string that is skipped in order to refuse an oversized request with an
+     * error. If a string is even longer, the connection is closed instead.
      */
     private static final int SKIPPED_BYTES_MAX = 512 << 20;
 

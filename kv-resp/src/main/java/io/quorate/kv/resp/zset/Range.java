@@ -27,7 +27,10 @@ sealed interface Range {
     /** The ranks that the bounds select, for a command that reads in this direction. */
     Ranks in(SortedSet set, boolean backward);
 
-    /** Positions in the direction of reading, both included. Negative ones count from the end. */
+    /**
+     * A range of indexes, both inclusive, counted in the direction in which the command reads.
+     * Negative indexes count from the end.
+     */
     record ByRank(long start, long stop) implements Range {
 
         @Override

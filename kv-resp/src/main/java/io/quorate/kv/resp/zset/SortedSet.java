@@ -46,7 +46,7 @@ public final class SortedSet {
 
     private static final int COMPACT_BYTES_MAX = 64;
 
-    /** Adding a member costs about as much as removing this many. */
+    /** The cost of adding a member, as a multiple of the cost of removing one (roughly). */
     private static final int REMOVALS_OF_ADDITION = 2;
 
     /** The memory limit for one batch of removed members, and the overhead of each member in it. */

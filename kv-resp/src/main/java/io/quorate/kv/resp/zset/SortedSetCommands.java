@@ -80,7 +80,8 @@ public final class SortedSetCommands {
         boolean withScores = request.size() > 3;
         SortedSet set = SortedSet.of(db, request.get(1));
         Scored.beginList(reply, Sample.size(db, set.size(), count), withScores);
-        // Counts from the end, since Redis returns a whole set with its highest score first.
+        // Index from the end: if the count covers the whole set, Redis returns the highest score
+        // first.
         Sample.forEach(
                 db,
                 set.size(),
