@@ -6,7 +6,7 @@ import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.v1.ErrorDetail;
 import java.util.concurrent.TimeUnit;
 
-/** The rules in which the retries of data calls and of administrative calls differ. */
+/** The kinds of calls, data and administrative, each with its own retry rules. */
 enum CallKind {
     /** A call of {@link KvClient}. */
     DATA(RetryPolicy.Operation.CALL) {
@@ -59,7 +59,7 @@ enum CallKind {
         this.operation = operation;
     }
 
-    /** The timeout of one attempt, if the call may then continue at another node. */
+    /** The timeout of one attempt, for a call that may be retried at another node. */
     abstract long attemptTimeoutNanos(long callTimeoutNanos);
 
     /** Whether another attempt may succeed after this failure. */

@@ -349,14 +349,17 @@ public final class KvClient implements AutoCloseable {
     /**
      * Watches the writes under a prefix. It makes no call before its first {@link KvWatch#next}.
      *
-     * @param fromVersion the first version to report, from 1 up; the watch waits for one that does
-     *     not exist yet
+     * @param fromVersion the first version to report, from 1 up; if that version does not exist
+     *     yet, the watch waits for it
      */
     public KvWatch watch(String columnFamily, Bytes prefix, long fromVersion) {
         return new KvWatch(calls, columnFamily, prefix, fromVersion);
     }
 
-    /** Watches the writes under a prefix that follow those acknowledged before this call. */
+    /**
+     * Watches the writes under a prefix, starting after all writes that were acknowledged before
+     * this call.
+     */
     public CompletableFuture<KvWatch> watch(String columnFamily, Bytes prefix) {
         return readVersion(ReadMode.LINEARIZABLE)
                 .thenApply(version -> watch(columnFamily, prefix, version + 1));

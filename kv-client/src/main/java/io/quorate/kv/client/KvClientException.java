@@ -82,9 +82,10 @@ public final class KvClientException extends RuntimeException {
 
     /**
      * Whether this error proves that no attempt of a write took effect. Only an error from applying
-     * the write proves that. A limit that is checked before proposing does not, since another node
-     * may have accepted an earlier attempt. Older nodes do not mark the errors that a session has
-     * recorded, so some codes count without that mark.
+     * the write proves that. A rejection before the write is proposed, such as for a size limit,
+     * does not, since another node may have accepted an earlier attempt. Nodes flag an error that
+     * the session has recorded as the write's outcome. Older nodes do not set that flag, so some
+     * error codes count as proof without it.
      */
     boolean provesOutcome() {
         return recorded

@@ -29,7 +29,10 @@ final class Routes implements AutoCloseable {
      */
     record Route(String endpoint, boolean forwarded, long sinceNanos) {
 
-        /** The route to a node that answers itself, or names the leader. */
+        /**
+         * The route to a node that must not forward the call: it answers the call, or redirects to
+         * the leader.
+         */
         static Route to(String endpoint) {
             return new Route(endpoint, false, System.nanoTime());
         }

@@ -118,7 +118,8 @@ final class ScanPages {
                 silentSinceNanos = waitingSinceNanos;
             }
         }
-        // Outside the lock, which the network thread takes to deliver a page.
+        // Request the page outside the lock, because the network thread needs the lock to deliver a
+        // page.
         if (current != null) {
             current.requestPage();
         }

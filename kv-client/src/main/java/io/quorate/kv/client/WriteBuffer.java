@@ -25,7 +25,10 @@ final class WriteBuffer {
     /** The deleted ranges. Keys that were set in them afterwards are in {@link #written}. */
     private final KeyRanges cleared = new KeyRanges();
 
-    /** The keys whose key or value will get a versionstamp, which is unknown until the commit. */
+    /**
+     * The keys that the transaction cannot read, because the key or its value will contain a
+     * versionstamp, which is unknown until the commit.
+     */
     private final KeyRanges unreadable = new KeyRanges();
 
     void add(Mutation mutation) {

@@ -11,7 +11,7 @@ public enum AdminAccess {
     /** Every address that can reach the node. */
     OPEN;
 
-    /** The word for it in a config. */
+    /** The name of this value in a config file. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -20,7 +20,10 @@ final class GuardedSink<A> implements KvSink<A> {
         this.refusal = refusal;
     }
 
-    /** Sets the stream, which is cancelled once the caller is no longer authorized. */
+    /**
+     * Sets the stream to cancel when the caller loses its authorization; cancels it at once if that
+     * has already happened.
+     */
     void follow(KvStream followed) {
         boolean ends;
         synchronized (this) {

@@ -83,7 +83,7 @@ public final class UsersFile implements Supplier<Users> {
     private static Users parse(byte[] content) {
         String text = text(content);
         if (text.isBlank()) {
-            // Probably truncated by a command that failed to write it.
+            // A blank file was probably truncated by a command that then failed to write it.
             throw new IllegalArgumentException(
                     "it is empty; to admit nobody, write a comment in it");
         }
@@ -101,7 +101,7 @@ public final class UsersFile implements Supplier<Users> {
         }
     }
 
-    /** The present users. */
+    /** The users from the last successful load of the file. */
     @Override
     public Users get() {
         return users.get();

@@ -43,8 +43,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves the calls of operators at a node of a cluster. It checks no rights: the gate in front of
- * it does.
+ * Serves the calls of operators at a node of a cluster. It does no authorization: the {@code Gate}
+ * has done that before a call gets here.
  */
 @Singleton
 @Replicated
@@ -84,8 +84,8 @@ public final class AdminService {
     }
 
     /**
-     * Maps the failure of a change of members or engine, so that it shows whether the change may
-     * still happen.
+     * Maps the failure of a membership or engine change to an error for the client. After a timeout
+     * or a loss of leadership, the outcome is unknown: the change may still take effect.
      */
     private static <A> CompletionStage<A> changeFailed(Throwable failure) {
         Throwable cause = Failures.unwrap(failure);
@@ -161,7 +161,7 @@ public final class AdminService {
                                         .build());
     }
 
-    /** Checks the nodes that a change adds. */
+    /** Runs the {@code NewcomerCheck} for each node that a membership change adds. */
     private CompletionStage<Void> checkNewcomers(MembershipChange change) {
         Membership present = engine.status().membership();
         return CompletableFuture.allOf(

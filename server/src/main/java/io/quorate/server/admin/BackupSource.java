@@ -13,13 +13,13 @@ import java.util.UUID;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
 
-/** The bytes of a state at one position, open for reading. */
+/** A serialized snapshot of the state at one log position, open for reading. */
 record BackupSource(long position, long size, int crc32c, InputStream bytes)
         implements AutoCloseable {
 
     /**
-     * Copies a state into a temporary file, because a backup's header needs its size. The copy
-     * takes at most the spare space.
+     * Copies a state into a temporary file, because a backup's header needs its size. Fails if the
+     * file would exceed the disk space that {@code space} allows.
      */
     static BackupSource copy(StateSnapshot state, SpareSpace space) throws IOException {
         FileChannel file =

@@ -25,7 +25,10 @@ final class SuccessorSearch {
         this.timeout = timeout;
     }
 
-    /** Completes with whether another node leads in place of this one. */
+    /**
+     * Completes with true once leadership has moved to another node; with false on timeout, or if
+     * there is no other voter.
+     */
     CompletionStage<Boolean> run() {
         return engine.handOver()
                 .thenCompose(

@@ -22,6 +22,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Compares this node's clock with those of its peers, and provides the timestamps of proposed
  * commands.
+ *
+ * <p>The <i>group's time</i> is the time in those timestamps, by which keys and sessions expire. It
+ * never goes back. The <i>cluster's time</i> is the group's time converted to Unix time, by
+ * subtracting the replicated {@link TimeOffset}.
  */
 @Singleton
 public final class Clocks implements NodeService, StatusPart {
@@ -48,8 +52,9 @@ public final class Clocks implements NodeService, StatusPart {
     private volatile boolean correctionIsLate;
 
     /**
-     * The last offset under which this node's estimate of the group's time had caught up with the
-     * clocks, including the time that the node was down. Replaying the log may still bring a later
+     * The last offset for which this node's estimate of the group's time had caught up with the
+     * wall clocks. Until it has, a lag behind the clocks may just be this node's downtime, so it is
+     * not treated as a clock jump. This is not a boolean, because log replay may still change the
      * offset.
      */
     private volatile TimeOffset caughtUpWith = TimeOffset.NONE;
@@ -77,8 +82,8 @@ public final class Clocks implements NodeService, StatusPart {
     }
 
     /**
-     * Samples the group's time. Also accepts a step of this node's clock, unless that would advance
-     * the group's time.
+     * Samples the group's time. If this node's wall clock was stepped, also adopts its new reading,
+     * unless that would advance the group's time.
      */
     private void sample() {
         readings.adoptOwnClock(clusterMillis() + TOLERANCE_MILLIS);
@@ -108,9 +113,9 @@ public final class Clocks implements NodeService, StatusPart {
     }
 
     /**
-     * The group's time according to the clocks. A forward jump of the clocks while this node runs
-     * may partly undo earlier backward steps. So it advances the group's time only by the amount
-     * that exceeds those steps.
+     * The group's time according to the wall clocks. If the clocks jump forward while this node
+     * runs, they may only be undoing earlier backward steps. So the group's time advances only by
+     * the part of the jump that exceeds those steps.
      */
     private long groupMillis(TimeOffset offset) {
         return time.withOffset(
@@ -141,8 +146,9 @@ public final class Clocks implements NodeService, StatusPart {
     }
 
     /**
-     * The time against which deadlines are checked. This node's clock counts only once it has been
-     * compared with a peer's.
+     * The group's time against which deadlines are checked. While peers are connected but none has
+     * reported its clock, this node does not trust its own wall clock, and advances the time by the
+     * monotonic clock instead.
      */
     public long comparedMillis() {
         TimeOffset offset = offset();

@@ -49,7 +49,10 @@ public final class TimeCorrection implements NodeService, StatusPart {
     /** How long calls of programs wait for a correction. */
     private static final long CALLS_WAIT_MILLIS = 750;
 
-    /** A gap that lasts this long is not caused by delayed readings. */
+    /**
+     * After a gap has lasted this long, it cannot be caused by delayed clock readings from peers,
+     * so it is corrected even if this node's own clock does not confirm it.
+     */
     private static final long LASTING_MILLIS = 5_000;
 
     /**
@@ -130,8 +133,8 @@ public final class TimeCorrection implements NodeService, StatusPart {
                 && (gap.isConfirmed() || hasLasted(seen, LASTING_MILLIS))
                 && gap.areClocksPlausible()
                 && hasEnoughClocks(gap)
-                // The upgrade deletes all outdated versions at once, so it waits until none is
-                // left.
+                // A correction also runs the state upgrade, which deletes all outdated versions at
+                // once. So wait until none is left.
                 && store.outdated() == 0
                 && memberWithoutOffsets().isEmpty();
     }
@@ -155,9 +158,9 @@ public final class TimeCorrection implements NodeService, StatusPart {
     }
 
     /**
-     * Whether the last stored timestamp is too old. After a long idle period, a restarting node
-     * could mistake the elapsed time for a forward step of the clocks, and would then delay the
-     * deadlines.
+     * Whether the timestamp of the last applied command is so old that the leader should refresh it
+     * with a time tick. Otherwise a node that restarts after a long idle period could mistake the
+     * elapsed time for a forward step of the clocks, and keys would expire late.
      */
     private boolean isStoredTimeStale() {
         TimeOffset offset = store.timeOffset();

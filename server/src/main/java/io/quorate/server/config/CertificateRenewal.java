@@ -6,7 +6,7 @@ import java.nio.file.Path;
 /**
  * How to renew a certificate.
  *
- * @param remedy an imperative clause
+ * @param remedy what the operator should do, as an imperative clause
  * @param command the command line that does it; empty for a certificate of another authority
  */
 public record CertificateRenewal(String remedy, String command) {

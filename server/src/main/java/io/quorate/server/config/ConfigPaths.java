@@ -9,7 +9,8 @@ import java.util.function.Consumer;
 
 /**
  * Resolves the paths in a config file: a relative path is relative to that file, unless {@link
- * LegacyPaths} finds that the first release meant another place.
+ * LegacyPaths} finds that the config was written for Quorate's first release, which resolved it
+ * differently.
  */
 final class ConfigPaths {
     private final Path folder;
@@ -68,7 +69,10 @@ final class ConfigPaths {
         return legacy.nodeFolders(Path.of(given), resolve(given));
     }
 
-    /** Resolves any other file. Its name may contain {@code {node}} for a node's ID. */
+    /**
+     * Resolves the path in a setting other than {@code server.data_dir}. Its name may contain
+     * {@code {node}} for a node's ID.
+     */
     String file(String key, String given) {
         Path normal = resolve(given);
         return given.isEmpty()

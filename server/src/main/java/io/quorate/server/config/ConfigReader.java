@@ -322,7 +322,8 @@ public final class ConfigReader {
         }
 
         /**
-         * Warns if the state outlives the log: a node cannot use a state that is ahead of its log.
+         * Warns if the store survives a restart but the log does not: a node cannot start with a
+         * state that is ahead of its log.
          */
         private void checkReplicated() {
             String storage = text(ConfigSchema.STORAGE);

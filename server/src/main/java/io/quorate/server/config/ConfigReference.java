@@ -51,7 +51,10 @@ public final class ConfigReference {
     private final ConfigSchema schema = new ConfigSchema();
     private final Map<String, String> names = new LinkedHashMap<>();
 
-    /** For each declaration, the table that describes it. */
+    /**
+     * Maps a setting's declaration (name, accepted values, default, description) to the first table
+     * on the page that lists it.
+     */
     private final Map<List<String>, String> tables = new LinkedHashMap<>();
 
     private final StringBuilder page = new StringBuilder(HEAD);
@@ -98,7 +101,10 @@ public final class ConfigReference {
         return page.toString();
     }
 
-    /** The default comes first, so the others refer to its table for the settings they share. */
+    /**
+     * The providers of a part, the default provider first. The other providers then link to its
+     * table for the settings that they share with it.
+     */
     private List<? extends Provider> defaultFirst(Part part) {
         String name = Objects.requireNonNull(schema.settings().get(part.key())).defaultValue();
         return part.providers().all().stream()
@@ -123,7 +129,8 @@ public final class ConfigReference {
     }
 
     /**
-     * A setting that several parts declare alike is described once, and the other parts link to it.
+     * Appends a table of settings. A setting that an earlier table lists with the same declaration
+     * is not repeated, but linked to.
      */
     private void table(List<Setting> settings) {
         List<Setting> own = new ArrayList<>();

@@ -413,7 +413,7 @@ final class ConfigSchema {
                 values);
     }
 
-    /** The message about a key that is not among those known. */
+    /** The error message for an unknown key, with a suggestion if a known key is similar. */
     static String unknown(String key, Collection<String> known) {
         Matcher address = PROTOCOL_KEY.matcher(key.toLowerCase(Locale.ROOT));
         if (address.matches()) {

@@ -49,7 +49,8 @@ final class ConfigSources {
     private final String protocol;
 
     /**
-     * @param protocol the protocol of the addresses for clients in a file of another program
+     * @param protocol the protocol to serve at the client addresses, if the file is in another
+     *     program's config dialect
      */
     ConfigSources(ConfigSchema schema, String protocol) {
         this.schema = schema;

@@ -8,7 +8,7 @@ import java.util.Set;
 /** Shrinks the default sizes of the engines' queues and caches to fit a small heap. */
 final class HeapDefaults {
 
-    /** The names of the settings that must hold the largest command. */
+    /** The settings for the sizes of queues that must have room for the largest command. */
     private static final Set<String> QUEUES = Set.of("pending_bytes_max", "uncommitted_bytes_max");
 
     private static final Set<String> BUFFERS =

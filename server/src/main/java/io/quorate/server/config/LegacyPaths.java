@@ -14,8 +14,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Guesses where the paths in a config of the first release point. No other class guesses: where
- * this one returns empty, {@link ConfigPaths} applies the normal rule.
+ * Resolves the paths in a config that may have been written for Quorate's first release. All
+ * heuristics for such configs are in this class. Where it returns empty, {@link ConfigPaths}
+ * applies the normal rule: relative paths are relative to the config file.
  *
  * <p>That release differs in two ways, and a comment in the file reveals each:
  *
@@ -118,8 +119,9 @@ final class LegacyPaths {
     }
 
     /**
-     * The folder of a node's files: the one in the working directory, unless the node has been
-     * started in {@code server.data_dir} since.
+     * The folder of a node's files. If the first release left a folder for the node under the
+     * working directory, that folder is used, unless the node has since been started in {@code
+     * server.data_dir}.
      */
     static Path nodeFolder(Config config, NodeId node) {
         Path normal = Path.of(config.text(ConfigSchema.DATA_DIR)).resolve("node-" + node);

@@ -194,7 +194,8 @@ final class MemberTables {
         if (voters == 0) {
             checkAbsent(modeOrigin);
         } else if (voters == 2 && (members.size() > 2 || hasData.getAsBoolean())) {
-            // A cluster passes through two voters when it grows or shrinks, or replaces a node.
+            // Only a warning: a cluster temporarily has two voters while it grows, shrinks, or
+            // replaces a node.
             warnings.add("there are two voters: the loss of either stops both");
         } else if (voters == 2) {
             mistakes.add(

@@ -25,11 +25,12 @@ import java.util.TreeMap;
  * @param members all members, itself among them
  * @param engine the name of the engine that a new cluster begins with
  * @param transport the transport's name
- * @param storage the storage's name
- * @param store the store's name
+ * @param storage the name of the storage for the consensus log
+ * @param store the name of the key-value store
  * @param settings the settings given to these parts, by {@code engine}, {@code transport}, {@code
  *     storage} and {@code store}
- * @param engines the settings given to each engine, by its name: the cluster may change to any
+ * @param engines the settings given to each engine, by engine name, since the cluster may switch to
+ *     any engine
  * @param dataDirectory the folder of its files
  * @param clientAddress its address for clients, {@code host:port}
  * @param frontEnds the additional protocols over which it serves clients, by their names

@@ -111,8 +111,8 @@ public final class NodeConfigs {
     }
 
     /**
-     * The address to listen at for a member's address: the same, or its port on the host {@code
-     * server.bind}.
+     * The listen address for a member's address: that address, with its host replaced by {@code
+     * server.bind} if that is set.
      */
     private static String bound(Config config, String address) {
         String host = config.text(ConfigSchema.BIND);

@@ -78,8 +78,8 @@ public final class NodeFiles {
     }
 
     /**
-     * Reports each expired certificate as a mistake. An expired authority is not one, since some
-     * TLS implementations accept it.
+     * Reports each expired certificate as a mistake. An expired CA certificate is not a mistake,
+     * since some TLS implementations accept it.
      */
     private void checkExpiry(Instant now) {
         certificates.forEach(

@@ -173,7 +173,8 @@ public final class NodeFolder {
     }
 
     /**
-     * The config with which the node was last started here, if it is another one and still exists.
+     * The config file with which the node was last started in this folder. Empty if that file is
+     * {@code config} or no longer exists, or if this folder is a copy.
      */
     public Optional<Path> otherConfig(Path config) {
         try {
@@ -203,7 +204,8 @@ public final class NodeFolder {
         try {
             Files.write(marker(), lines);
         } catch (IOException e) {
-            // The node works without the marker, but cannot recognize another config then.
+            // The marker is optional. Without it, a later start with a different config is just not
+            // detected.
         }
     }
 }

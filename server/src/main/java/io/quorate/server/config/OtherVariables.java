@@ -45,7 +45,7 @@ final class OtherVariables {
     /** The value of such a variable: the address of a Service, or the name of a link. */
     private static final Pattern ADDRESS = Pattern.compile("(tcp|udp|sctp)://.*|/\\S+/\\S+");
 
-    /** The variables with which images describe themselves. */
+    /** The variables that container images commonly set as metadata, such as their version. */
     private static final Pattern OF_AN_IMAGE =
             Pattern.compile(
                     "QUORATE_(VERSION|REVISION|RELEASE|COMMIT|SHA\\d*|CHECKSUM|URL|UID|GID"

@@ -8,7 +8,7 @@ import io.quorate.kv.KvStoreProvider;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The parts of a node that are chosen by name. */
+/** The pluggable parts of a node. For each, the config selects a provider by name. */
 public enum Part {
     ENGINE("consensus.engine", "consensus."),
     TRANSPORT("consensus.transport", "transport."),

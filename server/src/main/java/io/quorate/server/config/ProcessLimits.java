@@ -20,10 +20,13 @@ public record ProcessLimits(long heapBytes, long files, int cores) {
 
     private static final long MIB = 1 << 20;
 
-    /** The part of the heap that the version window and the node's own objects take. */
+    /**
+     * The heap that is reserved for the store's history of recent writes, and for the node's own
+     * objects.
+     */
     private static final long FIXED_HEAP_BYTES = 128 * MIB;
 
-    /** From this heap on, queues and caches have their full default size. */
+    /** With at least this much heap, queues and caches have their full default size. */
     private static final long FULL_HEAP_BYTES = 768 * MIB;
 
     private static final long HEAP_BYTES_MIN = 192 * MIB;
@@ -137,8 +140,8 @@ public record ProcessLimits(long heapBytes, long files, int cores) {
     }
 
     /**
-     * The resources that this process has too few of for a node with this config. Each is a clause
-     * that includes the remedy.
+     * A warning for each resource (heap, file descriptors) of which this process has too little for
+     * a node with this config. Each warning is a clause that includes the remedy.
      */
     public List<String> shortages(NodeConfig config) {
         List<String> found = new ArrayList<>();

@@ -9,12 +9,12 @@ public final class Similar {
 
     private Similar() {}
 
-    /** The one of {@code known} that looks most like {@code word}, if any does. */
+    /** The word in {@code known} that is most similar to {@code word}; empty if none is close. */
     public static Optional<String> among(Collection<String> known, String word) {
         Optional<String> best = Optional.empty();
         int bestDistance = Math.max(2, word.length() / 4) + 1;
         for (String candidate : new TreeSet<>(known)) {
-            // The right name in the wrong section counts as one wrong letter.
+            // A key with the right name but in the wrong section has an edit distance of 1.
             int distance = last(candidate).equals(last(word)) ? 1 : distance(word, candidate);
             if (distance < bestDistance) {
                 best = Optional.of(candidate);

@@ -8,8 +8,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Derives ports for the addresses that a dialect lacks from those that it has. All nodes read the
- * same file, so they derive the same ports.
+ * Chooses ports for addresses that Quorate needs but a config dialect does not specify, by shifting
+ * the ports that the file does specify. All nodes read the same file, so they derive the same
+ * ports.
  */
 final class FreePorts {
 
@@ -31,7 +32,7 @@ final class FreePorts {
                         .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** One more address for each known one, on the same host. */
+    /** For each known address, an address on the same host with a port that is not taken. */
     List<HostPort> next() {
         for (int sign : new int[] {1, -1}) {
             for (int distance = STEP; distance < PORT_MAX; distance += STEP) {

@@ -53,7 +53,7 @@ final class GivenKeys {
         }
     }
 
-    /** Whether there is such a key, or one in such a table. */
+    /** Whether {@code key} is a remaining key, or a table that contains one. */
     boolean has(String key) {
         return left.containsKey(key)
                 || left.keySet().stream().anyMatch(k -> k.startsWith(key + "."));

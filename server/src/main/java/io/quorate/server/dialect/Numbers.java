@@ -9,12 +9,12 @@ import java.util.Optional;
  * never means two nodes.
  *
  * @param fromZero whether the file has a member 0
- * @param own the member to which the file belongs, with its number in the file; empty if the file
- *     does not name it
+ * @param own the number, as written in the file, of the member that this file configures; empty if
+ *     the file does not say
  */
 public record Numbers(boolean fromZero, Optional<String> own) {
 
-    /** The numbers in a config of Quorate. */
+    /** The numbering of a native Quorate config, which needs no translation. */
     public static final Numbers OWN = new Numbers(false, Optional.empty());
 
     /** The node ID of a member 0. */

@@ -11,7 +11,7 @@ import java.util.Map;
  */
 final class SharedKeys {
 
-    /** The dialects' keys, each with the setting that takes its value. */
+    /** Maps keys of the dialects to the equivalent Quorate settings. */
     private static final List<Map.Entry<String, String>> SETTINGS =
             List.of(
                     entry("consensus.type", "consensus.engine"),

@@ -18,7 +18,7 @@ import java.util.concurrent.Executor;
 /** The latest digests of this replica's state. A standalone node takes none. */
 @Singleton
 public final class Digests implements NodeInfoPart {
-    /** The name of the executor that hashes states, where a large state takes minutes. */
+    /** The name of the executor that hashes states. Hashing a large state takes minutes. */
     public static final String EXECUTOR = "digests";
 
     private final Optional<StateDigests> digests;

@@ -93,7 +93,10 @@ public final class Rebuild {
                         + (problems.length() == 0 ? ": there is none" : problems));
     }
 
-    /** Checks that the log is intact, since a fetched state cannot replace the votes in it. */
+    /**
+     * Checks that the log is intact. It also holds this node's votes, which a state fetched from
+     * another replica cannot restore.
+     */
     private static void requireIntactLog(NodeConfig config) {
         StorageProvider storages = Providers.storages().named(config.storage());
         Path log = config.dataDirectory().resolve(NodeConfig.CONSENSUS_FOLDER);
@@ -213,7 +216,10 @@ public final class Rebuild {
         }
     }
 
-    /** Keeps the received state, if there is one, until the started engine has taken a snapshot. */
+    /**
+     * If this node is being rebuilt, arranges to delete the file with the received state once the
+     * started engine has taken a snapshot that includes that state.
+     */
     public void finishWith(StateMachine machine, ConsensusEngine engine) {
         if (machine instanceof RebuiltStateMachine rebuilt) {
             rebuilt.engineStarted();

@@ -32,7 +32,7 @@ public final class RebuiltStateMachine implements StateMachine {
         this.machine = machine;
     }
 
-    /** Sets the action that runs once when the log has reached the state. */
+    /** Sets a callback that runs once, when the log has caught up with the state's position. */
     public synchronized void onCaughtUp(Runnable action) {
         whenCaughtUp = action;
         if (caughtUp) {

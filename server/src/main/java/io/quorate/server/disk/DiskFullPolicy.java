@@ -36,8 +36,8 @@ record DiskFullPolicy(Optional<ConsensusError> refusal, Optional<NodeId> success
     record Voter(NodeId id, Disk disk) {}
 
     /**
-     * Decides for the leader {@code self}. Writes continue as long as the voters that are up and
-     * not full form a quorum that decides.
+     * Chooses the policy for the leader {@code self}. Writes continue as long as the voters that
+     * are up and have disk space form a commit quorum.
      *
      * @param quorum the rule in the notation of {@link QuorumRule}; a majority if it is unknown
      * @param matched the last position that the log of a voter is known to have

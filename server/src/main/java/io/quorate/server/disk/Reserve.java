@@ -88,8 +88,7 @@ final class Reserve {
      * Does not create a reserve, because the folder may belong to another node.
      */
     Space open() throws IOException {
-        // The check below counts this down to 1, so the reserve grows at the next check at the
-        // earliest.
+        // Keeps this check from growing the reserve: check() only counts this down to 1.
         checksToWait = 2;
         return check();
     }

@@ -33,7 +33,10 @@ final class SnapshotWatch implements NodeService, StatusPart {
     private static final long SPACE_PERIOD_MILLIS = 1_000;
     private static final long SIZE_PERIOD_MILLIS = 10_000;
 
-    /** The delay grows long, because an attempt may write most of a snapshot before it fails. */
+    /**
+     * The backoff between retries. Its maximum is long, because each attempt may write most of a
+     * snapshot before it fails.
+     */
     private static final Backoff BACKOFF =
             new Backoff(Duration.ofSeconds(5), Duration.ofMinutes(2), false, Integer.MAX_VALUE);
 
@@ -134,8 +137,8 @@ final class SnapshotWatch implements NodeService, StatusPart {
     }
 
     /**
-     * Takes a snapshot, unless there has been another attempt since. It records the success itself,
-     * because the engine emits no event if its snapshot is already current.
+     * Retries a failed snapshot, unless another attempt has ended since that failure. Records a
+     * success directly, because the engine emits no event if its snapshot is already current.
      */
     private void retry(long seen) {
         if (isLastOutcome(seen)) {

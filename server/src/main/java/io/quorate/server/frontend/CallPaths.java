@@ -12,8 +12,9 @@ import jakarta.inject.Singleton;
 import java.util.function.Function;
 
 /**
- * Builds the path of a call for each client protocol: the meter, then the forwarding to the leader,
- * then the handlers. {@link FrontEnds} puts the gate in front of that path.
+ * Builds the chain of services that a call passes through, for each client protocol: metrics, then
+ * forwarding to the leader, then the handlers. {@link FrontEnds} puts the access check ({@code
+ * Gate}) in front of that chain.
  */
 @Singleton
 final class CallPaths {

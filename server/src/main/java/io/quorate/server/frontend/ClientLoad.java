@@ -15,7 +15,10 @@ import jakarta.inject.Singleton;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Watches the clients' budget: evicts clients that stall, and reports limits that are reached. */
+/**
+ * Monitors the clients' resource budget: evicts stalled clients, and reports limits that are
+ * reached.
+ */
 @Singleton
 final class ClientLoad implements NodeService, StatusPart {
 

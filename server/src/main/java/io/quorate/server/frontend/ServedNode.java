@@ -37,7 +37,10 @@ record ServedNode(
         LongAdder calls)
         implements KvNode {
 
-    /** The failure of a local query names no leader, so it needs no addresses. */
+    /**
+     * Maps the failures of local queries. These never name a leader, so the address lookup is a
+     * stub.
+     */
     private static final Failures FAILURES = new Failures(member -> "");
 
     @Override
@@ -47,8 +50,7 @@ record ServedNode(
 
     @Override
     public StatusReply status() {
-        // A status without a digest is complete when the call returns, so this does not
-        // block.
+        // join() does not block: a status request without a digest completes synchronously.
         return service.call(KvMethod.STATUS, StatusRequest.getDefaultInstance())
                 .toCompletableFuture()
                 .join();

@@ -1,6 +1,6 @@
 /**
- * The path of a client's call, from its front end through the gate, the meter and the forwarding to
- * its handler.
+ * The path of a client's call, from its front end through the access check, metrics and leader
+ * forwarding to its handler.
  */
 @NullMarked
 package io.quorate.server.frontend;

@@ -10,7 +10,10 @@ import jakarta.inject.Singleton;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Records each change of engine, and warns if the config names another engine than the data. */
+/**
+ * Records each change of engine, and warns if the configured engine is not the one recorded in the
+ * node's data.
+ */
 @Singleton
 @Replicated
 final class EngineNotices implements NodeService {

@@ -58,8 +58,9 @@ final class EngineService implements NodeService {
     }
 
     /**
-     * Stops the node, unless it only lacks a program: then it stays up, so that its status can name
-     * the program.
+     * Handles a failure of the engine by stopping the node. If the cause is a committed call of a
+     * program that this node lacks, the node stays up instead, so that its status can name the
+     * program.
      */
     private void failed(EngineEvent event) {
         Optional<String> waiting = programs.waiting();

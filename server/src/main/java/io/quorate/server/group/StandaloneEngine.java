@@ -161,7 +161,7 @@ public final class StandaloneEngine implements ConsensusEngine {
                 : new ConsensusError.StorageFailed("the store failed: " + thrown);
     }
 
-    /** The only replica is up to date in every mode. */
+    /** Ready at once in every read mode, since the only replica is always up to date. */
     @Override
     public CompletionStage<ReadResult> read(ReadMode mode) {
         return CompletableFuture.completedFuture(ReadResult.Ready.at(applied));

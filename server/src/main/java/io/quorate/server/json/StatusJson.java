@@ -120,7 +120,7 @@ public final class StatusJson {
         return counters;
     }
 
-    /** Envelopes in a batch, on average; 0 if none was sent. */
+    /** The average number of envelopes per batch sent over a link; 0 if no batch was sent. */
     public static double inABatch(LinkStatus link) {
         return link.getBatches() == 0 ? 0 : (double) link.getSent() / link.getBatches();
     }

@@ -14,7 +14,10 @@ public final class StoppedNodes {
         return NodeHealth.of(reply).isStopped();
     }
 
-    /** The same status, but without the role that nodes of older versions continue to report. */
+    /**
+     * Clears the role and the leader in the status of a stopped replica. Nodes of older versions
+     * keep reporting a role after they stop. Any other status is returned unchanged.
+     */
     public static StatusReply withoutRole(StatusReply reply) {
         return include(reply)
                 ? reply.toBuilder()

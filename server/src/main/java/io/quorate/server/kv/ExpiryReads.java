@@ -22,9 +22,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads that never return a key after its deadline. A read that finds an overdue key waits until
- * the leader's time tick has deleted it, and then runs again. If that wait times out, reads stop
- * waiting and return overdue keys until a time tick arrives.
+ * Reads that avoid returning a key after its deadline. A read that finds an overdue key waits until
+ * the leader's time tick (the command that expires keys) has deleted it, and then runs again. Stale
+ * reads do not wait. If a wait times out, all reads stop waiting and return overdue keys until a
+ * time tick arrives.
  */
 final class ExpiryReads {
 

@@ -28,7 +28,10 @@ public final class Failures {
      */
     private static final int MESSAGE_LENGTH_MAX = 400;
 
-    /** The code of each error. No node starts if one is missing here. */
+    /**
+     * The client error code for each {@link ConsensusError}. This class fails to load if an error
+     * is missing.
+     */
     private static final Map<Class<?>, String> CODES =
             Map.ofEntries(
                     Map.entry(ConsensusError.NotLeader.class, KvErrorCode.NOT_LEADER),

@@ -194,6 +194,6 @@ public final class FaultyDatabase implements KvDatabase {
 
     @Override
     public void close() {
-        // This does not own the database.
+        // Nothing to do: this wrapper does not own the underlying database.
     }
 }

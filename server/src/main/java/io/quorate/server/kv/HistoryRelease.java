@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  */
 @Singleton
 public final class HistoryRelease implements NodeService {
-    /** A command without effect that every build knows: no session has this number. */
+    /** A no-op command that every build understands: it ends session 0, which never exists. */
     public static final KvCommand.Action NO_OP = new KvCommand.EndSession(0);
 
     private static final long PERIOD_MILLIS = 500;

@@ -50,7 +50,8 @@ public final class MethodTable implements KvService {
         streams.put(method, handler);
     }
 
-    // Each handler is stored under the method whose request and reply it has.
+    // The cast is safe: each handler is stored under a method with the same request and reply
+    // types.
     @SuppressWarnings("unchecked")
     @Override
     public <Q extends Message, A extends Message> CompletionStage<A> call(
@@ -65,7 +66,8 @@ public final class MethodTable implements KvService {
         }
     }
 
-    // Each handler is stored under the method whose request and reply it has.
+    // The cast is safe: each handler is stored under a method with the same request and reply
+    // types.
     @SuppressWarnings("unchecked")
     @Override
     public <Q extends Message, A extends Message> KvStream open(

@@ -194,8 +194,8 @@ final class RangeStream implements KvStream {
     }
 
     /**
-     * Holds the version. That happens after the first part: short ranges need no hold, and this
-     * node has applied the version by then.
+     * Pins the version, so that the store keeps it readable. This is done only after the first
+     * part: a short range needs no pin, and by then this node has applied the version.
      */
     private void hold(long at) {
         wasHeld = true;

@@ -163,7 +163,8 @@ public final class ReplicatedDatabase implements KvDatabase {
     /**
      * Runs a query on the applied state, without asking the engine how fresh that is.
      *
-     * @param isOfWatch whether it runs on the threads of watches
+     * @param isOfWatch true to run it on the thread pool for watches, instead of the one for
+     *     queries
      */
     public CompletionStage<Bytes> queryLocally(ProgramCall call, boolean isOfWatch) {
         Executor threads = isOfWatch ? watchers : readers;
@@ -289,6 +290,6 @@ public final class ReplicatedDatabase implements KvDatabase {
 
     @Override
     public void close() {
-        // Pending calls end with the engine.
+        // Nothing to do: pending calls end when the engine closes.
     }
 }

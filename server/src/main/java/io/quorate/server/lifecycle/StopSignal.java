@@ -23,8 +23,8 @@ public final class StopSignal {
 
     /**
      * Sets the callback that runs after a failure, before {@link #stopped} completes. It also runs
-     * if the failure was raised earlier. Both happen on a new thread: an owner that closed the node
-     * on the failed part's thread would deadlock.
+     * if the failure was raised earlier. The callback runs, and {@link #stopped} completes, on a
+     * new thread: if the owner closed the node on the thread of the failed part, it would deadlock.
      */
     public void handle(Runnable stopServing) {
         failure.thenAcceptAsync(

@@ -8,9 +8,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
- * Limits the log lines of each kind in a time window, and counts the dropped ones. A logger has at
- * most {@value #KINDS_MAX} kinds. Lines beyond those share one kind, so that a logger that
- * concatenates values into its messages is limited too. Not thread-safe.
+ * Limits the log lines of each kind in a time window, and counts the dropped ones. Lines are of one
+ * kind if they have the same level, format string and event kind. At most {@value #KINDS_MAX} kinds
+ * are tracked per logger. All its other lines count as one kind, so that a logger that concatenates
+ * values into its messages is limited too. Not thread-safe.
  */
 final class LineLimit {
 

@@ -59,7 +59,7 @@ final class Container implements AutoCloseable {
             services.forEach(NodeService::start);
             return bean;
         } catch (RuntimeException | Error e) {
-            // A service may hold a thread before it is started.
+            // Stop every service that was created: even one that never started may own a thread.
             context.getActiveBeanRegistrations(NodeService.class)
                     .forEach(created -> add(created.bean()));
             close();

@@ -17,8 +17,8 @@ final class LoopbackHostCheck {
     private LoopbackHostCheck() {}
 
     /**
-     * The problem with this node's member address, as a phrase that follows "node 1"; empty if
-     * there is none.
+     * The problem with this node's member address; empty if there is none. The text continues a
+     * sentence that begins with the node's name, such as "node 1".
      */
     static Optional<String> problem(NodeConfig config) {
         String bind = config.settingsOf(Part.TRANSPORT).getOrDefault("bind", "");

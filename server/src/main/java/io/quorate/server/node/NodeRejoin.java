@@ -57,9 +57,10 @@ public final class NodeRejoin {
     }
 
     /**
-     * Runs before a node starts. If the config lists the node as a voter, it has no log, and the
-     * cluster has made it a learner, this fetches a new storage. Does nothing for a node that has a
-     * log, or that the config lists as a learner.
+     * Runs before a node starts, and fetches a new storage from the leader if the node has lost its
+     * data. That is assumed if the node has no log, and its config lists it as a voter, but the
+     * cluster has made it a learner. Does nothing for a node that has a log, or that the config
+     * lists as a learner.
      */
     public void beforeStart() {
         boolean votes =

@@ -17,8 +17,8 @@ final class NodeRoleCheck {
     private NodeRoleCheck() {}
 
     /**
-     * The problem if the users do not include this node, as a phrase after "node 1"; empty if they
-     * do.
+     * A warning if the users file does not grant this node the role {@code node}; empty if it does.
+     * The text continues a sentence that begins with the node's name, such as "node 1".
      */
     static Optional<String> problem(NodeConfig config, Gate gate) {
         KvSecurity own = config.clients().asClient();

@@ -59,7 +59,10 @@ public final class NodeTrial {
                 state(folder));
     }
 
-    /** The engine that writes each log in use, by its group's number; the newest comes last. */
+    /**
+     * Maps the group number of each log in use to the name of the engine that writes it; the newest
+     * log comes last.
+     */
     public static SortedMap<Integer, String> engines(
             StorageProvider storages, Path log, StorageReport owner) {
         if (!owner.engine().equals(StoredGroup.CHANGED)) {

@@ -21,7 +21,10 @@ import java.util.stream.Stream;
  */
 public final class RecoveryAdvice {
 
-    /** If root created files in a node's folder, the node's service could no longer start. */
+    /**
+     * Tells the operator which user should run a command. If root ran it and created files in a
+     * node's folder, the node's service could no longer start.
+     */
     static final String AS_OWNER = "as the user who owns its data";
 
     private final NodeConfig config;
@@ -36,7 +39,8 @@ public final class RecoveryAdvice {
     }
 
     /**
-     * @param folder the folder that names the cluster in commands; empty to name its endpoints
+     * @param folder the cluster's folder, which the suggested commands pass as {@code --dir}; if
+     *     empty, they list the cluster's endpoints instead
      */
     public RecoveryAdvice(NodeConfig config, String serve, Optional<Path> folder) {
         this.config = config;

@@ -108,8 +108,9 @@ public record SalvagedState(
     }
 
     /**
-     * Opens what is left of a damaged log. An unreadable log is tolerated only if this is the only
-     * node, since without the log its history cannot be compared with that of others.
+     * Opens what is left of a damaged log. A completely unreadable log is tolerated only if no
+     * other node is being salvaged, since without its log this node's history cannot be compared
+     * with theirs.
      */
     private static Optional<StoredGroup> openDamagedLog(
             NodeConfig config, boolean isAlone, Consumer<String> warnings) {
@@ -208,7 +209,7 @@ public record SalvagedState(
         return true;
     }
 
-    /** Writes and closes a view, and returns its position. */
+    /** Writes a snapshot to a file, closes the snapshot, and returns its log position. */
     private static long write(StateSnapshot view, Path file) throws IOException {
         try (view;
                 OutputStream out = new BufferedOutputStream(Files.newOutputStream(file))) {

@@ -144,8 +144,8 @@ final class CallMeter {
     }
 
     /**
-     * The value at a percentile. An empty histogram is skipped, since it would be scanned to its
-     * end.
+     * The value at a percentile; 0 for an empty histogram, which the library would otherwise scan
+     * to its end.
      */
     private static long percentile(Histogram histogram, double percent) {
         return histogram.getTotalCount() == 0 ? 0 : histogram.getValueAtPercentile(percent);

@@ -27,8 +27,9 @@ final class ClusterPages {
     }
 
     /**
-     * The verdict, each member, and the advice. Times in texts are written as {@code {milliseconds
-     * since 1970}}, since only the viewer knows the local time.
+     * The cluster's current health verdict, the status of each member, and advice for the operator.
+     * Times in texts are written as placeholders, {@code {milliseconds since 1970}}, since only the
+     * viewer knows its local time zone.
      *
      * @param isOperator whether the viewer may see the configs of nodes
      */
@@ -92,9 +93,10 @@ final class ClusterPages {
     }
 
     /**
-     * The last minutes of all nodes.
+     * The samples and events of all nodes from the last few minutes.
      *
-     * @param number the last entry that the viewer already has; only later ones are returned
+     * @param number the sequence number of the last entry that the viewer already has; only later
+     *     entries are returned
      */
     Json past(long number) {
         Map<Integer, WatchedNode> seen = watch.poll();

@@ -57,7 +57,7 @@ final class ClusterWatch implements NodeService {
     }
 
     /**
-     * Polls all members. Waits at most 1 s, and only for those that usually answer.
+     * Polls all members. Waits at most 1 s, and not for members whose last poll failed recently.
      *
      * @return the members by node ID
      */

@@ -23,7 +23,8 @@ final class HttpService implements NodeService {
     private @Nullable HttpFrontEnd http;
 
     /**
-     * @param pages created at the start, since the metrics describe a running node
+     * @param pages creates the pages only when this service starts, since their metrics need a
+     *     running node
      */
     HttpService(
             NodeConfig config,

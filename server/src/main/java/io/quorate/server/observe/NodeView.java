@@ -80,7 +80,10 @@ final class NodeView {
         return clocks.clusterMillis();
     }
 
-    /** How far the group's time is ahead of the cluster's. */
+    /**
+     * How far the group's time (the timestamps of commands) is ahead of Unix time; see {@link
+     * Clocks}.
+     */
     long timeOffsetMillis() {
         return clocks.offsetMillis();
     }

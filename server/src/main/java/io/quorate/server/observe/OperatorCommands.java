@@ -137,7 +137,10 @@ final class OperatorCommands {
                 : Optional.empty();
     }
 
-    /** The config's folder, if {@code quorate up} started this node: then its PID file is there. */
+    /**
+     * The config's folder, if {@code quorate up} started this node, which is detected by the node's
+     * PID file in that folder.
+     */
     static Optional<Path> folder(Path config, int self) {
         return Optional.ofNullable(config.getParent())
                 .filter(folder -> Files.exists(folder.resolve("run/node-" + self + ".pid")));
@@ -169,9 +172,9 @@ final class OperatorCommands {
     }
 
     /**
-     * The command that continues a cluster whose quorum is lost for good. Only a cluster of {@code
-     * quorate up} has a single command for that. For other clusters, this returns the command that
-     * prints the help for the first step.
+     * The command that recovers a cluster that has permanently lost its quorum. Only a cluster that
+     * {@code quorate up} started has a single command for that. For other clusters, this returns
+     * the command that prints the help for the first step.
      */
     String afterLostQuorum() {
         return folder.isPresent() ? of("cluster recover") : program + " cluster salvage --help";

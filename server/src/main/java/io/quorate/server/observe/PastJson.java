@@ -33,7 +33,7 @@ final class PastJson {
         return seconds.stream().map(value).toList();
     }
 
-    /** On a leader, the positions that each other node lacks, by node ID. */
+    /** On a leader, the number of log positions by which each other node lags, by node ID. */
     private static Json behind(PastSecond second) {
         Json behind = new Json();
         for (PastLag lag : second.getLagsList()) {

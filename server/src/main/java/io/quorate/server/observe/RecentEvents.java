@@ -11,8 +11,8 @@ import java.util.Queue;
 import java.util.function.Predicate;
 
 /**
- * The last events of an engine and of the links to other nodes, without decisions, which are too
- * many. Any thread may call it.
+ * The most recent events of an engine and of the links to other nodes. {@code DECIDED} events are
+ * left out, because they are too frequent. Thread-safe.
  */
 final class RecentEvents implements EngineListener {
 

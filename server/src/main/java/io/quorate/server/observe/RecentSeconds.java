@@ -18,8 +18,8 @@ final class RecentSeconds {
     /** Adds the sample of the second that ends now. */
     synchronized void add(PastSecond.Builder second) {
 
-        // The time is set under the lock, so that no reader skips this sample by asking
-        // for later ones.
+        // Take the timestamp under the lock. Otherwise a reader could advance its cursor past the
+        // timestamp before the sample is added, and would never see the sample.
         seconds.add(second.setAtMillis(System.currentTimeMillis()).build());
     }
 

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * forwarded calls, the cluster page, and checks of nodes outside the peer transport. Thread-safe.
  */
 public final class PeerConnections implements AutoCloseable {
-    /** An unused connection is closed after this time, such as that to a removed member. */
+    /** An idle connection, such as one to a removed member, is closed after this time. */
     private static final long IDLE_NANOS_MAX = TimeUnit.MINUTES.toNanos(5);
 
     /**

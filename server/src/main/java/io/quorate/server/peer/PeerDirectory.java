@@ -47,7 +47,8 @@ public final class PeerDirectory {
     private final Map<NodeId, Features> features = new ConcurrentHashMap<>();
 
     /**
-     * For each peer, the {@link PeerLink#connects} of the connection that reported its features.
+     * For each peer, the connection over which it reported its features, identified by the link's
+     * connection count ({@link PeerLink#connects}).
      */
     private final Map<NodeId, Long> featuresConnection = new ConcurrentHashMap<>();
 

@@ -10,7 +10,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** Runs a step whenever a deadline in the state is due by the group's time. */
+/**
+ * Runs a step whenever a deadline in the replicated state is due, according to the group's time
+ * (see {@link Clocks}).
+ */
 final class DeadlineTask {
 
     /** The pause between two steps, so that deadlines that are close together share one step. */
@@ -22,7 +25,10 @@ final class DeadlineTask {
      */
     private static final long RETRY_MILLIS = 25;
 
-    /** The estimate of the group's time can jump when the clocks of other nodes become known. */
+    /**
+     * The longest sleep before the time is checked again. The estimate of the group's time can jump
+     * when the clocks of other nodes become known.
+     */
     private static final long SLEEP_MILLIS_MAX = 500;
 
     private final VersionedStore store;

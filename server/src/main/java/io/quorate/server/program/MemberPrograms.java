@@ -26,8 +26,9 @@ import java.util.stream.Collectors;
 /**
  * Decides which version of a program the members can run. Thread-safe.
  *
- * <p>Each member's last report counts. If a member has not reported, the state's record of who took
- * part in earlier calls counts, so programs keep running while a minority is down.
+ * <p>A member has the programs that it last reported. If it has not reported, it is assumed to have
+ * a program if the replicated state lists it as a member during an earlier call of that program. So
+ * programs keep running while a minority is down.
  */
 @Singleton
 public final class MemberPrograms {
@@ -69,8 +70,9 @@ public final class MemberPrograms {
     }
 
     /**
-     * Whether calls may be limited. The first one needs all members running: one that is down may
-     * be downgraded.
+     * Whether calls may be proposed as a {@link LimitedCall}, which caps their steps and changes.
+     * The first such call requires all members to be running, since a member that is down may
+     * restart with an older build.
      */
     boolean mayLimitCalls(List<NodeId> members) {
         return allHave(LimitedCall.ID, members)
@@ -108,8 +110,9 @@ public final class MemberPrograms {
     }
 
     /**
-     * A version that prevents a downgrade does not begin while a member wants to keep one possible.
-     * Such a member does not announce the {@link LimitedCall}.
+     * Whether a program version may be called. A version that makes a downgrade impossible is not
+     * called for the first time while any member sets {@code kv.allow_downgrade}. Such a member is
+     * recognized by not announcing the {@link LimitedCall} feature.
      */
     private boolean mayRun(ProgramId version, List<NodeId> members) {
         KvProgram program = own.all().get(version);

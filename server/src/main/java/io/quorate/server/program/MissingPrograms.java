@@ -56,8 +56,9 @@ public final class MissingPrograms implements NodeService, StatusPart {
     }
 
     /**
-     * What this node waits for, as a phrase that follows "node 1"; empty unless it has stopped at a
-     * decided call of a program that it lacks.
+     * Describes the missing program that this node waits for; empty unless the node has stopped at
+     * a committed call of a program that it lacks. The text continues a sentence that begins with
+     * the node's name, such as "node 1".
      */
     public Optional<String> waiting() {
         return state.awaited()

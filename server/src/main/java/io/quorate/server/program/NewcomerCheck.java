@@ -46,9 +46,10 @@ public final class NewcomerCheck {
     }
 
     /**
-     * Checks a joining node. If programs are in use, the node must be running and answer. If not,
-     * it may be down: should it later start with too old a build, it stops by itself at the state's
-     * upgrade or at its first digest.
+     * Checks a joining node. If programs are in use, the node must be running and answer. If no
+     * program is in use, the node may be down. If it later starts with a build that is too old, it
+     * stops by itself when it reaches the state upgrade in the log, or at its first digest
+     * comparison.
      *
      * @return completes exceptionally with {@link ProgramMissingException} if the node lacks a
      *     feature in use, or must answer and does not

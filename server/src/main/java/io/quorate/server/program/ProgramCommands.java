@@ -29,14 +29,17 @@ import java.util.concurrent.CompletionStage;
  */
 @Singleton
 public final class ProgramCommands {
-    /** How long a call waits for the first reports of members and clocks. */
+    /** How long a call waits for the members to first report their programs and clocks. */
     private static final Duration REPORT_TIMEOUT = Duration.ofMillis(1_500);
 
     private static final long RETRY_MILLIS = 50;
 
     private final KvLimits limits;
 
-    /** The changes of a call are on the heap several times while it is applied. */
+    /**
+     * The most bytes that one call may change. It depends on the heap size, because several copies
+     * of the changes are on the heap while the call is applied.
+     */
     private final int changedBytesMax;
 
     private final ConsensusEngine engine;
@@ -114,7 +117,9 @@ public final class ProgramCommands {
     }
 
     /**
-     * A leader without programs could not explain why it refuses the call, so the follower does.
+     * The error with which a follower refuses a call: usually a redirect to the leader. If the
+     * leader runs a build without programs, it could not explain its own refusal, so the follower
+     * reports the missing program instead.
      */
     private RuntimeException refusalOfFollower(ProgramCall call, EngineStatus status) {
         Optional<NodeId> old = status.leader().filter(members::runsOldBuild);

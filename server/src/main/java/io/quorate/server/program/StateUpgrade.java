@@ -30,7 +30,10 @@ public final class StateUpgrade implements NodeService {
 
     static final long POSITION_MIN = 1_000;
 
-    /** The time between two checks while the state changes and cannot be upgraded. */
+    /**
+     * The delay between checks while commands are being applied but the upgrade is not possible
+     * yet.
+     */
     private static final long PAUSE_MILLIS = 100;
 
     private final KvLimits limits;
@@ -68,7 +71,8 @@ public final class StateUpgrade implements NodeService {
     private CompletionStage<Long> proposeIfPossible() {
         EngineStatus status = engine.status();
         List<NodeId> members = MemberPrograms.idsOf(status);
-        // The upgrade deletes all outdated versions at once, so it waits until there are none.
+        // The upgrade would delete all outdated versions in one step, so wait until ordinary
+        // commands have deleted them.
         if (store.isUpgraded()
                 || store.outdated() > 0
                 || !status.leading()

@@ -11,9 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A marker file that names a damaged file until its repair has been reported. Without it the damage
- * could go unreported: the next start finds none if, say, a snapshot has released the damaged
- * segment.
+ * A marker file that names a damaged file until its repair has been reported. Without the marker,
+ * the damage could go unreported: the next start finds no damage if, for example, the damaged log
+ * segment was deleted after a snapshot.
  */
 final class DamageMark {
 

@@ -49,7 +49,7 @@ public final class NodeRepair {
          */
         StorageContext storageContext();
 
-        /** Opens the store, and checks its files if the node repairs them. */
+        /** Opens the store, and checks its files if repair is enabled for this node. */
         KvStore openStore();
 
         /** Whether the damage is in the store. */

@@ -19,8 +19,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Scrubs the files of a running node and serves the repairs of its peers, if repair is on. Stops
- * the node at damage that only a restart can repair.
+ * Scrubs the files of a running node and answers its peers' repair requests, if repair is enabled.
+ * Stops the node at damage that only a restart can repair.
  */
 @Singleton
 @Replicated

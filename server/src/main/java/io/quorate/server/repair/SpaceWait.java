@@ -13,7 +13,10 @@ final class SpaceWait {
 
     private static final Logger LOG = LoggerFactory.getLogger(SpaceWait.class);
 
-    /** The pause grows long, because an attempt may restore most of a snapshot before it fails. */
+    /**
+     * The backoff between attempts. Its maximum is long, because each attempt may restore most of a
+     * snapshot before it fails.
+     */
     private static final Backoff BACKOFF =
             new Backoff(Duration.ofMillis(250), Duration.ofSeconds(15), false, Integer.MAX_VALUE);
 

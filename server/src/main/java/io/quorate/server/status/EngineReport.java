@@ -16,8 +16,8 @@ public interface EngineReport extends StatusPart {
      * The health of the whole cluster.
      *
      * @param clientAddress returns the address at which a member serves clients; empty if unknown
-     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.NotLeader} if only the
-     *     leader knows it
+     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.NotLeader} if this node
+     *     is in a cluster and is not its leader
      */
     ClusterHealthReply clusterHealth(Function<Member, String> clientAddress);
 

@@ -16,10 +16,11 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Reports members that run, but stay behind. The lag is measured in time, not in positions: under
- * load every member lacks the latest positions, but it soon has them. The leader reports the
- * members whose logs lack old positions. Each node reports itself if it has not applied old
- * positions.
+ * Reports members that are running but keep lagging. The lag is measured in time, not in log
+ * positions, since under load every member is briefly a few positions behind. A member lags if it
+ * lacks a position that was committed {@value #VOTER_SECONDS_MAX} s ago (for a learner, {@value
+ * #LEARNER_SECONDS_MAX} s). The leader checks the other members' logs, and each node checks its own
+ * applied position.
  */
 @Singleton
 @Replicated

@@ -11,8 +11,8 @@ import jakarta.inject.Singleton;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides whether this node may advertise itself, for all client protocols and health checks.
- * Thread-safe.
+ * Decides whether this node reports itself as able to serve clients. All client protocols and
+ * health checks use this decision. Thread-safe.
  */
 @Singleton
 public final class ServingCheck {

@@ -25,7 +25,9 @@ public interface Scheduler {
     /** The wall clock, in milliseconds since 1970. It may be wrong, and may jump. */
     long wallMillis();
 
-    /** Runs a task now, and again a period after each run, also after one that throws. */
+    /**
+     * Runs a task now, and then repeatedly with a fixed delay between runs, even if a run throws.
+     */
     default void every(long periodMillis, Runnable task) {
         after(0, repeating(periodMillis, task, Runnable::run));
     }
