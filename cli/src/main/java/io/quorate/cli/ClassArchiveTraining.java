@@ -15,7 +15,8 @@ import java.util.regex.Pattern;
 
 /**
  * The training run of {@code quorate-prepare}. It starts a cluster in this process and runs the
- * common commands against it, while the JVM records the loaded classes for the class archive.
+ * common commands against it, while the JVM records the loaded classes for the class data sharing
+ * (CDS) archive.
  */
 final class ClassArchiveTraining {
     private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
@@ -66,7 +67,10 @@ final class ClassArchiveTraining {
         }
     }
 
-    /** The cluster serves all protocols, so that their front ends are archived too. */
+    /**
+     * The arguments that start the training cluster. It serves all client protocols, so that the
+     * server classes of each protocol are archived too.
+     */
     private static String[] clusterCommand() {
         List<String> words = new ArrayList<>(List.of("demo", "--ops=0"));
         for (KvFrontEndProvider protocol : ClientProtocols.further()) {

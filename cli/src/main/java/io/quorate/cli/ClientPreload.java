@@ -18,14 +18,15 @@ final class ClientPreload {
     }
 
     static void start() {
-        // Not DaemonThreads: loading its thread factory would delay both threads by 10 ms.
+        // Avoid DaemonThreads here: loading its thread factory would delay both the main thread and
+        // the preload thread by 10 ms.
         Thread preload = new Thread(ClientPreload::load, "preload");
         preload.setDaemon(true);
         preload.start();
     }
 
     private static void load() {
-        // A connection opens no socket until its first call.
+        // This only loads the classes: a connection opens no socket until its first call.
         KvProtocol.named(KvProtocol.DEFAULT).connect("localhost:1").close();
     }
 }

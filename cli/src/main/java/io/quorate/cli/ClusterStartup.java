@@ -149,8 +149,9 @@ final class ClusterStartup {
     }
 
     /**
-     * Whether a peer has accepted the node's storage. A node that has lost its data follows the
-     * leader for a moment, until a peer detects that.
+     * Whether the node is the leader, or a peer has acknowledged its start. Following the leader is
+     * not proof enough: a node that has lost its data also follows for a moment, until a peer
+     * detects the loss.
      */
     private static boolean isAcknowledged(StatusReply reply) {
         return reply.getLeading() || reply.getCountersOrDefault("introductions", 1) > 0;
@@ -162,7 +163,10 @@ final class ClusterStartup {
                         .anyMatch(member -> member.getNode() == node.value());
     }
 
-    /** The status of a node. Empty if it has failed or does not answer, which is then recorded. */
+    /**
+     * The status of a node. Empty if the node has failed or is not ready; the reason is then in
+     * {@code failed} or {@code waiting}.
+     */
     private Optional<StatusReply> status(NodeId node, KvClient client) {
         if (failed.containsKey(node)) {
             return Optional.empty();

@@ -153,7 +153,8 @@ final class ConfigCommand extends BaseCommand {
     }
 
     /**
-     * The IDs of the members; node 1 if the config lists none, as that of a standalone node may.
+     * The IDs of the members, or just node 1 if the config lists no members, which is allowed for a
+     * standalone node.
      */
     private static List<NodeId> allNodes(Config config) {
         return config.members().isEmpty()

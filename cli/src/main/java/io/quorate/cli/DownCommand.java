@@ -79,7 +79,10 @@ final class DownCommand extends JsonCommand {
         return folder.exclusively(() -> down(folder, cluster, timeout));
     }
 
-    /** Empty if the config has mistakes. That is an error only if the leader must be found. */
+    /**
+     * Reads the folder's config. If it has mistakes, warns and returns empty, or throws if the user
+     * asked to stop the leader, which cannot be found without the config.
+     */
     private Optional<LocalCluster> read(ClusterFolder folder) {
         try {
             return Optional.of(LocalCluster.read(folder));
@@ -157,7 +160,10 @@ final class DownCommand extends JsonCommand {
         return List.of(node);
     }
 
-    /** Polls, since an election may be in progress, or the leader may answer too slowly once. */
+    /**
+     * Finds the leader. Polls, since an election may be in progress, or a single status request to
+     * the leader may time out.
+     */
     private static NodeId awaitLeader(LocalCluster cluster) throws InterruptedException {
         Set<NodeId> nodes = cluster.endpoints().keySet();
         return Deadline.after(ELECTION)
@@ -168,7 +174,7 @@ final class DownCommand extends JsonCommand {
                                         "no node leads now; name the node by its number"));
     }
 
-    /** Orders the nodes so that stopping them causes no unnecessary election. */
+    /** Puts the leader last, so that stopping the nodes in order causes no needless election. */
     private static List<NodeId> leaderLast(Optional<LocalCluster> cluster, Set<NodeId> nodes) {
         List<NodeId> order = new ArrayList<>(nodes);
         if (nodes.size() > 1 && cluster.isPresent()) {

@@ -16,7 +16,8 @@ import java.util.function.Function;
 
 /**
  * Finds the nodes that {@code quorate up} has started and that no longer serve. Usually their
- * process has exited. The process of an older build keeps running after its node has stopped.
+ * process has exited. With an older build of Quorate, however, the process keeps running after the
+ * node in it has stopped.
  */
 final class ExitedNodes {
 

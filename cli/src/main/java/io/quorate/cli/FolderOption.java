@@ -26,7 +26,10 @@ final class FolderOption {
         return new ClusterFolder(chosen);
     }
 
-    /** The option that selects this folder in a suggested command; empty if none is needed. */
+    /**
+     * The {@code --dir} option to append to a command that is suggested to the user, so that it
+     * selects this folder; empty if no option is needed.
+     */
     String again() {
         boolean isDefault =
                 directory == null && !System.getenv().containsKey(ClusterFolder.ENDPOINTS_VARIABLE);

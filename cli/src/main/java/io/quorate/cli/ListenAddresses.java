@@ -35,8 +35,9 @@ final class ListenAddresses {
     record Problem(String cause, String advice) {
 
         /**
-         * Describes a failure to bind. Whether another port of the host works shows the cause; the
-         * message of the OS cannot, since it may be translated.
+         * Describes a failure to bind. If another port of the same host can be bound, the port is
+         * taken; otherwise the host is not an address of this machine. The error message of the OS
+         * cannot be used to tell these apart, since it may be localized.
          */
         static Problem of(IOException failure, boolean otherPortWorks) {
             if (failure instanceof UnknownHostException) {

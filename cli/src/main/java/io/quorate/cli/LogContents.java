@@ -102,7 +102,10 @@ final class LogContents implements StorageReport.RecordVisitor {
         }
     }
 
-    /** Decodes a record. One that the engine rejects is corrupt, despite its valid checksum. */
+    /**
+     * Decodes a record. If the engine cannot decode it, reports it as corrupt, even though its
+     * checksum is valid.
+     */
     private RecordSummary summary(int group, String file, long offset, Bytes record) {
         try {
             return enginesByGroup

@@ -69,10 +69,10 @@ public final class Main extends BaseCommand implements Subcommands.Group {
 
     /** Runs the command, and exits with its exit code. */
     public static void main(String[] args) {
-        // Programs parse the output, so it must not depend on the locale.
+        // Scripts parse the output, so it must not depend on the locale.
         Locale.setDefault(Locale.ROOT);
-        // Otherwise picocli searches every jar for Groovy, and loads converters that no option
-        // needs.
+        // Speed up the start: without these two properties, picocli searches every jar for Groovy,
+        // and loads converters that no option needs.
         System.setProperty("picocli.disable.closures", "true");
         System.setProperty("picocli.converters.excludes", "java[.].*");
         if (ClientPreload.isClientCommand(args)) {

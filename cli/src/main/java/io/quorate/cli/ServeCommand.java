@@ -128,8 +128,9 @@ final class ServeCommand extends BaseCommand {
     }
 
     /**
-     * Lets a learner that has lost data fetch a new storage from the leader, and returns whether it
-     * did. A process does this only once, since its disk may be broken.
+     * Replaces the storage of a learner that has lost data with a new one from the leader, and
+     * returns whether that succeeded. A process does this only once, since a second loss may mean
+     * that the disk is broken.
      */
     private boolean rejoins(NodeConfig config) throws InterruptedException {
         if (hasRejoined) {

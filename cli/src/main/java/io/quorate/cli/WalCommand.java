@@ -130,7 +130,10 @@ final class WalCommand extends JsonCommand {
         }
     }
 
-    /** Reads the log, in two passes if the engine was changed and each generation has its own. */
+    /**
+     * Reads the log. If the cluster has changed its engine, reads it a second time, to decode each
+     * log group with the engine that wrote it.
+     */
     private static StorageReport read(StorageProvider provider, Path log, LogContents contents) {
         StorageReport report = provider.inspect(log, contents);
         SortedMap<Integer, String> engines = NodeTrial.engines(provider, log, report);

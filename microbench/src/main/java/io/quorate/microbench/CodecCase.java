@@ -6,13 +6,13 @@ import io.quorate.runtime.MessageCodec;
 import java.util.Objects;
 
 /**
- * One message of an engine, decoded and encoded, with the engine's codec.
+ * One message of an engine, both as an object and as bytes, with the engine's codec.
  *
  * @param <M> the engine's messages
  */
 record CodecCase<M>(MessageCodec<M> codec, M message, Bytes encoded) {
 
-    /** The message by which a number of commands reach a follower. */
+    /** Captures the message with which a leader replicates this many commands to a follower. */
     static <M> CodecCase<M> of(Parts<M> parts, int commands, Bytes command) {
         M message = new CoreTrio<>(parts).largestMessage(commands, command, parts);
         return new CodecCase<>(parts.codec(), message, parts.codec().encode(message));

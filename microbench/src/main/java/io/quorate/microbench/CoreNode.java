@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * One core with a log in memory, and no state machine.
+ * Runs one core (the protocol logic of an engine) with a log in memory, and no state machine.
  *
  * @param <M> the type of the engine's messages
  */

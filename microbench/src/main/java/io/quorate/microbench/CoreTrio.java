@@ -11,8 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Three cores of an engine in this thread: messages are delivered, and records count as durable, as
- * soon as the step that produced them ends. So only the cost of the protocol itself is measured.
+ * Runs three cores (the protocol logic of an engine) on the calling thread. Messages are delivered,
+ * and records count as durable, as soon as the step that produced them ends. So only the cost of
+ * the protocol itself is measured.
  *
  * @param <M> the engine's messages
  */

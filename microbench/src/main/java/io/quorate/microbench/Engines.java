@@ -4,7 +4,7 @@ import io.quorate.microbench.parts.Parts;
 import io.quorate.paxos.PaxosParts;
 import io.quorate.raft.RaftParts;
 
-/** The engines whose parts are measured. */
+/** Looks up the {@link Parts} of an engine by the engine's name. */
 final class Engines {
 
     private Engines() {}

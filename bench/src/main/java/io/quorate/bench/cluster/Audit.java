@@ -69,7 +69,8 @@ public record Audit(
 
     /**
      * Waits until all nodes have applied the same position, and returns their distinct digests. A
-     * status may be older than the node's state, so the digests' own positions are compared too.
+     * node may apply more commands after it has reported its status, so this also waits until all
+     * digests are of the same position.
      */
     public static Set<String> awaitDigests(Cluster<? extends AuditedNode> cluster)
             throws InterruptedException {

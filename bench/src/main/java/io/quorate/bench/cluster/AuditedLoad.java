@@ -54,7 +54,8 @@ public final class AuditedLoad implements AutoCloseable {
     }
 
     /**
-     * Waits until a write that began at {@code nanos} or later is acknowledged; returns that time.
+     * Waits until a write that began at {@code nanos} or later is acknowledged, and returns the
+     * time of that acknowledgement.
      */
     public long awaitWriteBegunFrom(long nanos) throws InterruptedException {
         cluster.await(

@@ -14,8 +14,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The nodes that a benchmark measures, whatever they run and wherever they run. Its methods throw
- * {@link IllegalStateException} if a wait times out or a node's process has exited by itself.
+ * The nodes that a benchmark measures, whether engines or servers, and whether in this JVM or in
+ * other processes. The methods throw {@link IllegalStateException} if a wait times out or a node's
+ * process has exited by itself.
  *
  * @param <N> the type of the nodes
  */

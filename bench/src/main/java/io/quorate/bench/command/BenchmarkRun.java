@@ -55,7 +55,7 @@ public final class BenchmarkRun {
      * Checks the options, runs the benchmark, prints and writes its report, and returns the exit
      * code. Ctrl-C interrupts the benchmark and gives it time to clean up.
      *
-     * @param view the view of the HTML page that shows this report; null if there is none
+     * @param view the name of the HTML layout for this kind of report; null if there is none
      * @param check throws {@link IllegalArgumentException} if an option is invalid
      * @param printer prints the report, and returns whether the result is good
      */

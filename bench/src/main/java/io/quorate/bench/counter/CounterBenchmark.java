@@ -58,7 +58,10 @@ final class CounterBenchmark {
             Map<Integer, Long> counted,
             boolean digestsEqual) {
 
-        /** Whether all nodes have the same state, with a count that the outcomes allow. */
+        /**
+         * Whether all nodes have the same state, and the counter includes every acknowledged
+         * increment, plus at most the increments with an unknown outcome.
+         */
         boolean isExact() {
             return digestsEqual
                     && counted.values().stream()

@@ -5,7 +5,10 @@ import io.quorate.bench.cluster.ClusterNode;
 import io.quorate.bench.load.Outcome;
 import java.util.concurrent.CompletableFuture;
 
-/** A node that runs a bare engine. Thread-safe. The futures of its operations never fail. */
+/**
+ * A node that runs a consensus engine without the key-value server. Thread-safe. The futures of its
+ * operations never fail.
+ */
 interface Replica extends ClusterNode {
 
     /** Proposes a command. Completes when this replica has applied it. */

@@ -13,7 +13,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * What a replica needs to start: the names of its parts, and the members of its cluster.
+ * What a replica needs to start: the names of its engine, transport and storage, and the members of
+ * its cluster.
  *
  * @param directory the folder in which each replica's storage has a subfolder
  * @param addresses the address of each replica, beginning with node 1

@@ -18,7 +18,10 @@ record ElectionTimeout(Duration min, Duration max) {
     private static final String MIN = "election_timeout_min";
     private static final String MAX = "election_timeout_max";
 
-    /** An engine that has only this setting waits between one and two times as long. */
+    /**
+     * The setting of engines that have no separate bounds. Their timeout is between one and two
+     * times its value.
+     */
     private static final String BASE = "election_timeout";
 
     /**

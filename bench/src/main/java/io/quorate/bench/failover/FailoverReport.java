@@ -18,7 +18,7 @@ record FailoverReport(
         List<FailoverSample> samples,
         List<Summary> summaries) {
 
-    /** The parts of one measured cluster. */
+    /** The engine and transport of one measured cluster. */
     record Case(String engine, String transport) {
         @Override
         public String toString() {

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends requests to the {@link FrameServer} of a child JVM, over one TCP connection that the first
- * {@link #ask} opens. One thread delivers the outcomes. Requests that their callbacks send are
- * batched into one write.
+ * {@link #ask} opens. One thread reads the responses and completes the futures. Requests that are
+ * sent from the callbacks of those futures are batched into one socket write.
  */
 public final class FrameClient {
     private static final long ASK_TIMEOUT_SECONDS = 60;

@@ -68,7 +68,8 @@ public final class FrameServer {
     }
 
     /**
-     * Sends all responses that are ready in one write, so that the engine's threads never block.
+     * Sends the queued responses, all that are ready in one write. This runs on its own thread, so
+     * that the engine's threads never block on the socket.
      */
     private void writeResponses(FrameWriter writer) {
         List<Response> ready = new ArrayList<>();

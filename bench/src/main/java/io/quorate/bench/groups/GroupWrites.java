@@ -76,8 +76,9 @@ final class GroupWrites {
     }
 
     /**
-     * A target that writes to the first {@code active} groups, at their current leaders. Each slot
-     * of the load always uses the same node, and writes to that node's groups in turn.
+     * A target that writes to the first {@code active} groups, at their current leaders. Each
+     * {@link Load.Call} of the load always uses the same node, and writes to that node's groups in
+     * turn.
      */
     Target toFirst(int active) {
         List<ChildNode> routes = cluster.routes().subList(0, active);

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * killed, and after all nodes are killed.
  */
 final class GroupsBenchmark {
-    /** How many of the groups that a killed node has led get a write right after the kill. */
+    /** Right after a node is killed, this many of the groups that it led each get a write. */
     private static final int ASKED = 32;
 
     private static final int WARM_UP_WINDOW = 8;

@@ -38,7 +38,7 @@ public final class Load implements AutoCloseable {
     /** The rate of an open loop; 0 for a closed loop. */
     private final int perSecond;
 
-    /** The calls that have no operation in flight. */
+    /** The {@link Call} slots that have no operation in flight. */
     private final BlockingQueue<Call> idle;
 
     private final Outcomes outcomes = new Outcomes();
@@ -91,8 +91,9 @@ public final class Load implements AutoCloseable {
         }
 
         /**
-         * Takes the outcome from a future. Returns it if the future is done; otherwise returns
-         * null, and completes this call later. {@link Target#begin} can return the result as it is.
+         * Adapts a future to the contract of {@link Target#begin}. Returns the outcome if the
+         * future is already done; otherwise returns null, and completes this call when the future
+         * completes.
          */
         public @Nullable Outcome follow(CompletableFuture<Outcome> future) {
             if (future.isDone()) {

@@ -20,7 +20,10 @@ public record Measurement(
 
         StopRule NEVER = (outcomes, elapsedNanos) -> false;
 
-        /** The elapsed time counts from the end of the lead-in, and is negative during it. */
+        /**
+         * Whether to stop now. {@code elapsedNanos} counts from the end of the unmeasured {@link
+         * Measurement#leadIn} period, and is negative during that period.
+         */
         boolean isMet(Outcomes outcomes, long elapsedNanos);
     }
 
@@ -61,7 +64,8 @@ public record Measurement(
             double opsPerSecond = done * 1e9 / (System.nanoTime() - begin);
             double cpuMicros = (target.cpuNanos() - cpuBefore) / 1e3;
             double syncs = (double) (target.logSyncs() - syncsBefore);
-            // Recording continues, because the operations still in flight may be the slowest.
+            // Keep recording latencies while the load drains: the operations still in flight may be
+            // the slowest.
             load.stop();
             return new Measurement(
                     opsPerSecond,

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The warm-up of a target: how long it took, and whether the throughput had become flat by then.
+ * The warm-up of a target: how long it took, and whether the throughput had leveled off by then.
  */
 public record WarmUp(long millis, boolean flat) {
 
@@ -14,7 +14,8 @@ public record WarmUp(long millis, boolean flat) {
     /**
      * Lets a load run until its throughput is flat or the timeout has passed, and stops the load.
      *
-     * @param window how many readings of 250 ms are compared with the same number before them
+     * @param window the throughput is sampled every 250 ms, and the last {@code window} samples are
+     *     compared with the {@code window} samples before them
      */
     public static WarmUp run(Load load, int window, Duration timeout) throws InterruptedException {
         Plateau plateau = new Plateau(window);

@@ -8,7 +8,7 @@ public final class Figures {
 
     private Figures() {}
 
-    /** A number with two decimals below 10, and with one above. */
+    /** Formats a number with two decimals if it is below 10, and otherwise with one. */
     public static String number(double value) {
         return String.format(Locale.ROOT, value < 10 ? "%.2f" : "%.1f", value);
     }
@@ -26,7 +26,10 @@ public final class Figures {
                 + ".";
     }
 
-    /** Explains how the figures and ratios of a table were computed. It has no full stop. */
+    /**
+     * A sentence, without its final period, that explains how the figures and ratios of a table
+     * were computed.
+     */
     public static String method(int rounds, double confidence) {
         return "Medians over "
                 + Amount.of(rounds, "rounds")

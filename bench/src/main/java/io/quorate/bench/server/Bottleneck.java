@@ -65,7 +65,10 @@ record Bottleneck(List<Ramp> ramps, int nodes, double networkMicros) {
                 + " the nodes' machines, and transactions of many writes.";
     }
 
-    /** The median latency of one operation at a time, in microseconds, if it was measured. */
+    /**
+     * The median latency, in microseconds, with only one operation in flight; empty if that was not
+     * measured.
+     */
     private Optional<Double> single(int readPercent) {
         return ramps.stream()
                 .flatMap(ramp -> ramp.steps().stream())

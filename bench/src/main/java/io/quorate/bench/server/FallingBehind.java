@@ -7,8 +7,9 @@ import java.time.Duration;
 import org.HdrHistogram.Histogram;
 
 /**
- * Stops a measurement as soon as the cluster cannot keep up: an operation has failed, or more than
- * 1 % of all operations will have been too slow, even if the remaining ones are fast.
+ * Stops a measurement as soon as the cluster cannot keep up: an operation has failed, or the
+ * operations that have exceeded the latency limit are already more than 1 % of the total expected
+ * for the whole measurement.
  */
 final class FallingBehind implements Measurement.StopRule {
 
@@ -21,7 +22,7 @@ final class FallingBehind implements Measurement.StopRule {
     /** The number of completed operations at the last check. */
     private long done;
 
-    /** The elapsed time at which that number last changed. */
+    /** The elapsed time at which {@link #done} last changed. */
     private long changedNanos;
 
     FallingBehind(Workload workload, Duration latencyMax, Duration length) {

@@ -22,7 +22,8 @@ import java.util.function.Function;
 final class RisingLoad {
 
     /**
-     * A heavier closed loop must raise the throughput by this factor; otherwise only queues grow.
+     * Each step of a closed-loop ramp must raise the throughput by at least this factor. Otherwise
+     * the additional operations in flight only lengthen the queues.
      */
     private static final double GAIN_MIN = 1.1;
 
@@ -45,7 +46,7 @@ final class RisingLoad {
     }
 
     /**
-     * The results of one ramp of workloads.
+     * The results of one ramp: a series of workloads of rising intensity.
      *
      * @param steps one sample for each workload that was tried, the lightest first
      * @param best the heaviest step that the cluster kept up with; empty if there is none
@@ -80,11 +81,14 @@ final class RisingLoad {
         this.progress = progress;
     }
 
-    /** Runs all ramps; call it once. After a breakdown, returns the ramps that were completed. */
+    /**
+     * Runs all ramps; call it once. If a measurement fails, records that in {@link #breakdowns()},
+     * and returns the ramps that were completed before.
+     */
     List<Ramp> run() throws InterruptedException {
         List<Ramp> ramps = new ArrayList<>();
         try {
-            // This JVM is slow at first, and so is a cluster that has been idle.
+            // Warm up first: this JVM is slow at its start, and so is a cluster that has been idle.
             Duration warmUp = Collections.min(List.of(options.stretch(), WARM_UP_MAX));
             for (Workload light : options.eachOperation(1)) {
                 Measurement.take(
@@ -116,7 +120,7 @@ final class RisingLoad {
             Workload workload = workloads.get(steps.size());
             step = measure(workload, best);
             if (step.limit() == Limit.SLOW || step.limit() == Limit.NO_GAIN) {
-                // A single bad measurement may be noise.
+                // Measure again, since a single bad measurement may be noise.
                 step = measure(workload, best);
             }
             samples.add(step.sample());

@@ -178,7 +178,10 @@ final class ServerOptions extends ClusterOptions {
         }
     }
 
-    /** Records the parts that a running cluster has reported, so that the report names them. */
+    /**
+     * Records the engine, transport, store and number of nodes that a running cluster has reported,
+     * so that the benchmark's report names them.
+     */
     void setParts(String engine, String transport, String store, int size) {
         engines = List.of(engine);
         transports = List.of(transport);
@@ -190,15 +193,18 @@ final class ServerOptions extends ClusterOptions {
         sizes.forEach(size -> progress.accept(keys.describe(size)));
     }
 
-    /** A closed loop of each operation, with the first size and the first number of connections. */
+    /**
+     * One closed-loop workload for each kind of operation, with the first of the configured value
+     * sizes and the first of the configured connection counts.
+     */
     List<Workload> eachOperation(int inFlight) {
         Workload puts = Workload.closed(sizes.get(0), inFlight).over(connections.get(0));
         return operations.stream().map(operation -> operation.convert(puts)).toList();
     }
 
     /**
-     * The workloads in ramps: lists that differ only in intensity, from the lightest to the
-     * heaviest.
+     * The workloads, grouped into ramps. The workloads of a ramp differ only in intensity, and are
+     * ordered from the lightest to the heaviest.
      */
     List<List<Workload>> ramps() {
         List<List<Workload>> all = new ArrayList<>();
@@ -245,7 +251,8 @@ final class ServerOptions extends ClusterOptions {
     }
 
     /**
-     * Each operation runs different code, which the JIT compiler must see before it is measured.
+     * Warms up every kind of operation, since each runs different code, which the JIT compiler must
+     * compile before it is measured.
      */
     @Override
     public List<Workload> warmUps() {

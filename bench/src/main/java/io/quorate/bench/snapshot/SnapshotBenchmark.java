@@ -75,9 +75,11 @@ final class SnapshotBenchmark {
      *
      * @param beginMillis how long preparing the snapshot blocked the apply thread
      * @param takenSeconds how long it took to prepare and write the snapshot
-     * @param before the applies without a snapshot
-     * @param during the applies while the snapshot was written; its preparation counts as one
-     * @param equal whether the store on which the snapshot was installed has exactly its contents
+     * @param before the apply latencies without a snapshot
+     * @param during the apply latencies while the snapshot was written; the time to prepare the
+     *     snapshot is included as one more sample
+     * @param equal whether the store on which the snapshot was installed has exactly the snapshot's
+     *     contents
      */
     record Result(
             Machine machine,

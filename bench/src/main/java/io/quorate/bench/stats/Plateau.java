@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Detects that a rate has become flat: the median of the last few readings is within ten per cent
- * of that of the few before. Medians are used so that one outlier does not matter.
+ * Detects that a rate has leveled off: the medians of the last two windows of readings are within
+ * ten per cent of each other. Medians are used so that one outlier does not matter.
  */
 public final class Plateau {
 
@@ -15,8 +15,8 @@ public final class Plateau {
     private final List<Double> readings = new ArrayList<>();
 
     /**
-     * Compares the last {@code window} readings with as many before; slow growth needs a long
-     * window.
+     * Creates a detector that compares the last {@code window} readings with the {@code window}
+     * readings before them. A short window can mistake slow growth for a plateau.
      */
     public Plateau(int window) {
         this.window = window;
@@ -27,7 +27,7 @@ public final class Plateau {
         readings.add(rate);
     }
 
-    /** Whether the rate is flat by now. A rate of 0 is not. */
+    /** Whether the rate has leveled off. Always false for a rate of 0. */
     public boolean isReached() {
         int size = readings.size();
         if (size < 2 * window) {

@@ -8,11 +8,12 @@ import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A figure of the same cluster under each of two engines.
+ * Compares one metric, such as throughput, of the same cluster under two engines.
  *
- * <p>A cluster's speed drifts, because the JIT compiles its code and its store grows. So a stretch
- * is compared with the geometric mean of the one before and the one after it, which cancels a
- * steady drift. No stretch is used twice, since the confidence interval needs independent ratios.
+ * <p>A cluster's speed drifts, because the JIT compiles its code and its store grows. So each ratio
+ * compares a stretch (a period under one engine, see {@link StretchSample}) with the geometric mean
+ * of the stretches before and after it, which cancels a steady drift. No stretch is used twice,
+ * since the confidence interval needs independent ratios.
  *
  * @param figure what is compared, with its unit
  * @param first its median under the first engine

@@ -97,7 +97,7 @@ final class SwitchOptions {
         KvProtocol.all().named(protocol);
     }
 
-    /** The engine that serves a generation, that is, after this many changes. */
+    /** The engine that runs after {@code generation} engine changes. */
     String engine(int generation) {
         return engines.get(generation % 2);
     }

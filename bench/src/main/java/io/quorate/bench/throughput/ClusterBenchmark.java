@@ -20,12 +20,12 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Measures combinations of parts side by side, each as a separate cluster.
+ * Compares {@link Combination}s of engine, transport and storage, each as a separate cluster.
  *
  * <p>If the clusters run in this JVM, each combination first runs once to warm the JVM up. Then
- * every round starts each combination twice, the second time in reverse order, warms it up, and
- * measures each workload once. So a lucky start or a slow minute of the machine shows up as
- * variance between starts, and not as a difference between combinations.
+ * every round makes two passes over the combinations, the second in reverse order. A pass starts
+ * each cluster, warms it up, and measures each workload once. So a lucky start or a slow minute of
+ * the machine shows up as variance between starts, and not as a difference between combinations.
  */
 public final class ClusterBenchmark {
 
@@ -84,8 +84,8 @@ public final class ClusterBenchmark {
                 for (Combination combination : order) {
                     measure(combination, round, start, Interleaving.of(options.workloads(), round));
                 }
-                // In reverse order, a gradual change of the machine's speed evens out over the
-                // combinations.
+                // Reverse the order for the second pass, so that a gradual change of the machine's
+                // speed affects all combinations equally.
                 Collections.reverse(order);
             }
         }
@@ -142,7 +142,8 @@ public final class ClusterBenchmark {
             }
         } catch (IllegalStateException | ConsensusException e) {
             if (Thread.interrupted()) {
-                // The signal that interrupts this process may have killed the nodes too.
+                // Report an interrupt instead of a failure: the signal that interrupted this
+                // process may have killed the nodes too.
                 throw new InterruptedException();
             }
             String reason = String.valueOf(e.getMessage());

@@ -5,7 +5,7 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * The parts that a cluster is built from, by name.
+ * The names of the engine, transport and storage that a cluster is built from.
  *
  * @param storage the storage of the log; for key-value servers, the store instead
  * @param copy 1, or a higher number if the same parts are measured again to compare them with

@@ -7,7 +7,10 @@ interface EchoLink {
 
     /** Receives the echoes, one call at a time. */
     interface Receiver {
-        /** Reports that a number of envelopes of a slot's batch have come back. */
+        /**
+         * Reports that some envelopes (transport messages) of a batch have come back. {@code slot}
+         * identifies the batch among those in flight; see {@link Traffic}.
+         */
         void echoed(int slot, int envelopes);
     }
 

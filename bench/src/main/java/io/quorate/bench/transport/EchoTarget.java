@@ -54,7 +54,7 @@ final class EchoTarget implements Target {
         }
     }
 
-    /** A transport may drop envelopes, and then a batch never completes. */
+    /** A timeout is needed, since a batch never completes if the transport drops an envelope. */
     @Override
     public Duration timeout() {
         return TIMEOUT;

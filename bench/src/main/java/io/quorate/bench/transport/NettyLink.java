@@ -26,9 +26,10 @@ import java.util.function.IntConsumer;
 /**
  * An {@link EchoLink} to a {@link NettyEcho}, which sends each batch with one flush.
  *
- * <p>Unframed, a batch is just its payloads. They are never parsed: TCP keeps the order, so the
- * number of bytes received shows when the oldest batch is back. Framed, each payload follows its
- * length, begins with its slot, and is copied out at both ends, like an envelope.
+ * <p>In unframed mode, a batch is just its payloads. They are never parsed: TCP keeps the order, so
+ * the number of bytes received shows when the oldest batch is back. In framed mode, each payload
+ * has a length prefix, begins with the slot number of its batch, and is copied out of the stream at
+ * both ends, as a transport does with its messages.
  */
 final class NettyLink implements EchoLink {
 

@@ -1,10 +1,11 @@
 package io.quorate.bench.transport;
 
 /**
- * The envelopes that are kept in flight.
+ * How many envelopes (transport messages) the benchmark keeps in flight.
  *
  * @param batch the number of envelopes that are sent together
- * @param slots the number of batches in flight; a slot sends again when its whole batch is back
+ * @param slots the number of batches in flight; each has a numbered slot, which sends its next
+ *     batch when the whole previous one has been echoed
  */
 record Traffic(int batch, int slots) {
 

@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 /** The options of {@code quorate bench transport}, which its JSON report lists. */
 final class TransportOptions {
 
-    /** A payload begins with the number of its slot. */
+    /** A payload must have room for the slot number that identifies its batch. */
     private static final int SIZE_MIN = Integer.BYTES;
 
     private static final int SIZE_MAX = 1 << 20;

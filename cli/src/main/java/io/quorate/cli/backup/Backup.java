@@ -112,7 +112,10 @@ public final class Backup {
         return copied;
     }
 
-    /** Parses the state: despite a valid checksum, another version may have used another format. */
+    /**
+     * Parses the state to check its format. A valid checksum is not enough, since another version
+     * of Quorate may have written the state in another format.
+     */
     private void checkState() throws IOException {
         try (InputStream in = state()) {
             KvSnapshotFormat.read(
@@ -121,12 +124,12 @@ public final class Backup {
                     new KvContents.Visitor() {
                         @Override
                         public void columnFamily(String name) {
-                            // The reader checks the order of column families.
+                            // Nothing to do: KvSnapshotFormat.read checks their order itself.
                         }
 
                         @Override
                         public void entry(Bytes key, Bytes value) {
-                            // The reader checks the order of keys.
+                            // Nothing to do: KvSnapshotFormat.read checks the key order itself.
                         }
                     });
         } catch (IOException e) {

@@ -21,8 +21,9 @@ import java.util.function.Consumer;
  * Turns the cluster in a folder into a new one, with the state that its nodes still have.
  *
  * <p>Writing the new cluster name to the config commits the recovery. Until then, the old cluster
- * is unchanged. After a later interruption, the remaining steps are repeated from {@link
- * ClusterFolder#recoveryBackup}, which is renamed at the end.
+ * is unchanged. If the recovery is interrupted after that point, the next attempt restores the
+ * nodes from the file {@link ClusterFolder#recoveryBackup}. The last step renames that file, which
+ * marks the recovery as finished.
  */
 public final class FolderRecovery {
 
@@ -89,7 +90,8 @@ public final class FolderRecovery {
     }
 
     private void commit(Path file, ClusterId newName, List<NodeId> sources) throws IOException {
-        // Delete the file of an earlier attempt, since the nodes may have run after it.
+        // The backup of an earlier attempt may be stale, since the nodes may have run after it was
+        // written.
         DurableFiles.delete(file);
         Salvage salvage =
                 Salvage.into(

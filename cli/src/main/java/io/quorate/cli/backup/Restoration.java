@@ -135,7 +135,7 @@ public final class Restoration {
         return header.getCluster() + " " + header.getPosition() + " " + header.getTimeMillis();
     }
 
-    /** Prevents the start of the node until its directory is complete. */
+    /** Writes the marker file, which keeps the node from starting until it is fully restored. */
     private void mark() throws IOException {
         requireNoDanglingLink();
         DurableFiles.createDirectories(staging);
@@ -177,7 +177,10 @@ public final class Restoration {
         removeStaging();
     }
 
-    /** Returns the published folder. After a failure, deletes what this restore has created. */
+    /**
+     * Writes the node's storage in the staging folder, moves it into the data directory, and
+     * returns its final path. After a failure, deletes what this restore has created.
+     */
     private Path stageAndPublish(Beginning beginning, boolean isNew, LongConsumer progress)
             throws IOException {
         Path node = staging.resolve("node");

@@ -15,8 +15,8 @@ import java.util.Optional;
 final class CatchUp {
 
     /**
-     * The largest lag at which a member counts as caught up. During the membership change, the
-     * engine itself waits until the lag is smaller still.
+     * The largest lag, in log positions, at which a member counts as caught up. During the
+     * membership change that follows, the engine itself waits for an even smaller lag.
      */
     private static final long LAG_MAX = 1_000;
 
@@ -30,7 +30,7 @@ final class CatchUp {
     private final boolean isRestarted;
     private final long createdNanos = System.nanoTime();
 
-    /** The time from the start of this wait to the last request for the members. */
+    /** The time from the creation of this object to the latest poll of the membership. */
     private long askedMillis;
 
     CatchUp(ClusterCommand command, Duration timeout) {
@@ -38,8 +38,9 @@ final class CatchUp {
     }
 
     /**
-     * @param isRestarted whether the node was just restarted. Then only a new contact counts, since
-     *     the leader may still report the progress of the old process
+     * @param isRestarted whether the node was just restarted. If so, it must answer the leader
+     *     after this object was created, since until then the leader may report the progress of the
+     *     old process
      */
     CatchUp(ClusterCommand command, Duration timeout, boolean isRestarted) {
         this.isRestarted = isRestarted;
@@ -106,8 +107,9 @@ final class CatchUp {
     }
 
     /**
-     * Whether a member still answers the leader. Only a contact from now on counts, since the node
-     * may have been stopped a moment ago. A node whose client port is open gets more time.
+     * Waits for a member to answer the leader, and returns whether it did. Earlier answers do not
+     * count, since the node may have been stopped a moment ago. Waits longer if the node's client
+     * port is open.
      */
     static boolean answers(KvAdmin admin, NodeId node) throws InterruptedException {
         long begunNanos = System.nanoTime();
@@ -130,7 +132,8 @@ final class CatchUp {
     }
 
     private static boolean hasAnsweredWithin(ClusterMembers members, NodeId node, long millis) {
-        // The leader measures time in ticks, so a contact may be older than it reports.
+        // Add a margin: the leader measures time in ticks, so the last contact may be older than
+        // the leader reports.
         return node.equals(members.node())
                 || sinceContactMillis(members, node)
                         .filter(age -> age + 2 * PAUSE_MILLIS < millis)

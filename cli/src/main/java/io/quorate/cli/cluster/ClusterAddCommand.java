@@ -103,7 +103,8 @@ final class ClusterAddCommand extends MemberChangeCommand {
             if (managed.isEmpty() || !e.code().equals(KvErrorCode.PROGRAM_MISSING)) {
                 throw e;
             }
-            // A cluster that uses programs accepts only a running node, so start the node first.
+            // If the cluster uses programs (functions that every replica runs), the leader asks a
+            // new node which programs it has before adding it. So start the node first.
             return managed.get().add(admin, id, address, clientAddress, ifVersion);
         }
     }

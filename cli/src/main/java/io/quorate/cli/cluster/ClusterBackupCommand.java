@@ -57,7 +57,7 @@ final class ClusterBackupCommand extends ClusterCommand {
                                 .formatted(header.getCluster(), header.getPosition(), file));
                 return ExitCode.DONE;
             } catch (KvClientException e) {
-                // Prefer an error from a node to the mere lack of an answer from another.
+                // If all nodes fail, report an error that a node returned rather than "no answer".
                 refusal = e.isUnanswered() ? refusal : e;
             }
         }

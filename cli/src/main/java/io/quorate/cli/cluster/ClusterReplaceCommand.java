@@ -96,8 +96,8 @@ final class ClusterReplaceCommand extends MemberChangeCommand {
     private void demoteAndRestart(
             KvAdmin admin, NodeId node, OptionalLong ifVersion, Optional<ManagedNodes> managed)
             throws IOException, InterruptedException {
-        // A running learner is not stopped: it may be fetching its snapshot for an interrupted
-        // replacement.
+        // Stop the node only if it is a voter. A running learner may be left from an interrupted
+        // replacement, and may still be fetching its snapshot.
         boolean stops = managed.isPresent() && member(admin.members(), node).isVoter();
         admin.demote(node, ifVersion);
         if (stops) {

@@ -92,8 +92,8 @@ final class ClusterResizeCommand extends ClusterCommand {
     }
 
     /**
-     * Updates the folder to match the members, even if an interrupted earlier command has changed
-     * them.
+     * Updates the cluster's folder to match the current membership. This also covers changes that
+     * an earlier command made before it was interrupted.
      */
     private static void updateFolder(ManagedNodes nodes, Membership members)
             throws IOException, InterruptedException {
@@ -133,7 +133,8 @@ final class ClusterResizeCommand extends ClusterCommand {
                 members.membership().voters().stream().sorted(Comparator.reverseOrder()).toList();
         endpoints().limitEachCall();
         for (NodeId node : highestFirst) {
-            // A new leader may not have had contact with a running node yet.
+            // Prefer to remove a node that is down. A new leader may not have heard from a running
+            // node yet, so wait for an answer before treating the node as down.
             if (!CatchUp.isInContact(members, node) && !CatchUp.answers(admin, node)) {
                 return node;
             }

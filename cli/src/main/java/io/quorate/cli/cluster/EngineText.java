@@ -13,7 +13,7 @@ final class EngineText {
 
     private EngineText() {}
 
-    /** The status of a node in the newest generation. */
+    /** The status of a node that has seen the most engine changes (the highest generation). */
     static StatusReply newest(Collection<StatusReply> nodes) {
         return Collections.max(nodes, Comparator.comparingInt(StatusReply::getGeneration));
     }
@@ -31,7 +31,10 @@ final class EngineText {
         return lines;
     }
 
-    /** The step that a node is taking towards a generation; empty if it has reached it. */
+    /**
+     * Describes a node's progress in the engine change that begins this generation; empty if the
+     * node has completed the change.
+     */
     static Optional<String> progress(StatusReply node, int generation) {
         String activity =
                 switch (node.getEngineChange()) {

@@ -28,7 +28,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Starts and stops nodes of a cluster of {@code quorate up} while its members change. */
+/**
+ * Starts and stops node processes during membership changes, for a local cluster that {@code
+ * quorate up} has started.
+ */
 final class ManagedNodes {
 
     /** The time that a node gets to start; the same as in {@code quorate up}. */
@@ -131,7 +134,8 @@ final class ManagedNodes {
     }
 
     /**
-     * Waits until the node answers. The leader asks a new node for its programs before adding it.
+     * Waits until the node answers. It must be running before it is added, since the leader asks it
+     * which programs (functions that every replica runs) it has.
      */
     private void awaitAnswer(NodeId node, String endpoint) throws InterruptedException {
         Deadline deadline = Deadline.after(START_TIMEOUT);

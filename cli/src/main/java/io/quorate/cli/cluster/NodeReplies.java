@@ -96,12 +96,12 @@ public record NodeReplies(TreeMap<String, StatusReply> replies, TreeMap<String, 
         return rows;
     }
 
-    /** The verdict on the cluster, from the status of its nodes. */
+    /** The summary of the cluster's health, computed from the status of its nodes. */
     public ClusterVerdict verdict() {
         return ClusterVerdict.of(replies.values(), Instant.now());
     }
 
-    /** Whether any node has replied that it has not stopped. */
+    /** Whether at least one node has replied and is not in the stopped state. */
     public boolean isAnyUp() {
         return !replies.values().stream().allMatch(reply -> NodeHealth.of(reply).isStopped());
     }

@@ -24,8 +24,8 @@ import java.util.function.Supplier;
 final class StatusRound implements AutoCloseable {
 
     /**
-     * If failed nodes delay the round for longer than this, the other nodes are asked again. It is
-     * also the timeout of that second request.
+     * If some nodes fail and the round takes longer than this, the replies of the others may be
+     * stale, so they are requested again. This is also the timeout of that second request.
      */
     private static final Duration FRESH = Duration.ofSeconds(1);
 
@@ -53,9 +53,10 @@ final class StatusRound implements AutoCloseable {
         boolean isDone = false;
         while (!next.isEmpty() || !isDone) {
             next.forEach(endpoint -> outcomes.put(endpoint, call(endpoint)));
-            // Wait half of the remaining time before calling newly discovered members. Without a
-            // wait, nodes would be called twice under different addresses. With a full wait, a
-            // hanging node would leave no time for them.
+            // Wait for the pending calls, for at most half of the remaining time, before calling
+            // newly discovered members. Without a wait, a node whose reply is pending could be
+            // called again under another address. With a full wait, a hanging node would leave no
+            // time to call the new members.
             allDone().completeOnTimeout(null, left().toNanos() / 2, TimeUnit.NANOSECONDS).join();
             isDone = allDone().isDone();
             next = uncalled();

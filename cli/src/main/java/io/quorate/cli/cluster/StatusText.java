@@ -25,7 +25,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 
-/** Prints the text of {@code status}: the verdict, then a table of nodes, within 80 columns. */
+/**
+ * Prints the text of {@code status} within 80 columns: a summary of the cluster's health, then a
+ * table of nodes.
+ */
 final class StatusText {
 
     private static final String UNKNOWN = "-";
@@ -81,7 +84,7 @@ final class StatusText {
     }
 
     /**
-     * The advice for each of the cluster's concerns.
+     * The advice for each of the cluster's concerns: lasting problems that need an operator.
      *
      * @param again the options that select the cluster, for the commands in the advice
      */
@@ -93,8 +96,8 @@ final class StatusText {
     }
 
     /**
-     * Suggests the next command to run; empty if the cluster is healthy, or has only concerns,
-     * which have their own advice.
+     * Suggests the next command to run; empty if the cluster is healthy, or if all nodes are up and
+     * serve, and {@link #remedies} has advice for the remaining problems.
      *
      * @param canRestart whether {@code quorate up} can restart a node
      * @param isWiped whether a node has lost its data, and so must be replaced
@@ -227,7 +230,8 @@ final class StatusText {
         if (node.sinceContactMillis().isPresent()) {
             return Amount.ago(Duration.ofMillis(node.sinceContactMillis().getAsLong()));
         }
-        // The real silence is longer: connections to a hanging node take a while to time out.
+        // Only the time since the connection was lost is known. It is a lower bound, since a
+        // connection to a hanging node takes a while to time out.
         return node.since()
                 .map(lost -> ">" + Amount.ago(Duration.between(lost, now)))
                 .orElse(UNKNOWN);

@@ -51,7 +51,8 @@ public final class CommandRunner {
         return line;
     }
 
-    // Classes instead of lambdas: the JVM cannot archive lambdas for picocli's interfaces.
+    // These are classes instead of lambdas, to start faster: the JVM cannot store lambdas for
+    // picocli's interfaces in its class data sharing archive.
 
     private static final class Paths implements ITypeConverter<Path> {
         @Override
@@ -109,7 +110,10 @@ public final class CommandRunner {
         return ExitCode.USAGE;
     }
 
-    /** The message of a parse error. It names a surplus argument, where picocli gives its index. */
+    /**
+     * The message of a parse error. For an unexpected argument, it quotes the argument instead of
+     * giving its index, as picocli's own message does.
+     */
     private static String describe(ParameterException mistake) {
         if (!(mistake instanceof UnmatchedArgumentException unmatched)
                 || unmatched.isUnknownOption()

@@ -110,7 +110,8 @@ final class ConnectionOptions {
     }
 
     /**
-     * Whether any connection option was given. The protocol counts only if it is not the usual one.
+     * Whether any connection option was given. The protocol counts as given only if it differs from
+     * {@code usualProtocol}.
      */
     boolean isAnyGiven(String usualProtocol) {
         return namesCluster()

@@ -83,8 +83,9 @@ record Credentials(
     }
 
     /**
-     * A token in the environment may belong to another cluster, so it takes precedence over the
-     * folder's token only if {@code --dir} names the folder.
+     * Whether to use the token in the cluster's folder. A token in the environment may belong to
+     * another cluster, so it overrides the folder's token only if the user chose the folder
+     * explicitly with {@code --dir}.
      */
     private boolean usesFolderToken() {
         boolean isOverridden = options.directory != null && (isSet(TOKEN_FILE) || isSet(TOKEN));

@@ -15,13 +15,16 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 /**
- * Creates the clients of a command that calls a cluster. As a picocli mixin it brings the {@link
- * ConnectionOptions}, and combines the {@link TargetCluster}, the {@link Credentials} and the
- * {@link SharedTimeout} that follow from them.
+ * Creates the clients of a command that calls a cluster. It is a picocli mixin that adds the {@link
+ * ConnectionOptions} to the command. From those options it derives the {@link TargetCluster}, the
+ * {@link Credentials} and the {@link SharedTimeout} of the clients.
  */
 public final class Endpoints {
 
-    /** Marks a command that uses a running cluster only if an option names one. */
+    /**
+     * Marks a command that connects to a running cluster only if {@code --endpoints} or {@code
+     * --dir} is given.
+     */
     public interface AskedByNameOnly {}
 
     @Mixin private ConnectionOptions options = new ConnectionOptions();

@@ -93,8 +93,9 @@ final class FolderAccess {
     }
 
     /**
-     * Whether the process of a node has exited, and the node's log has been deleted. False in case
-     * of doubt, since {@code quorate up} does no harm and reports lost data too.
+     * Whether the process of a node has exited, and the node's log has been deleted. Returns false
+     * in case of doubt: the user is then advised to run {@code quorate up}, which is harmless and
+     * also reports lost data.
      */
     boolean isWiped(NodeId node) {
         if (!hasExited(node) || mayHaveFailedToStart(node)) {
@@ -108,7 +109,10 @@ final class FolderAccess {
                 && hasAnyLog(ofNodes);
     }
 
-    /** A node that recorded why it exited may never have had a log, as when its port was taken. */
+    /**
+     * Whether the node recorded an exit reason. If so, it may have failed before it created its
+     * log, for example because its port was taken, so a missing log does not prove data loss.
+     */
     private boolean mayHaveFailedToStart(NodeId node) {
         try {
             return folder.exitReason(node).isPresent();
@@ -117,7 +121,10 @@ final class FolderAccess {
         }
     }
 
-    /** If no member has a log here, an environment variable may have put the data elsewhere. */
+    /**
+     * Whether any member has a log in its configured data directory. If none has, an environment
+     * variable may have put the data elsewhere, so a missing log does not prove data loss.
+     */
     private static boolean hasAnyLog(Config ofNodes) {
         return ofNodes.members().stream()
                 .map(member -> ConfigFiles.nodeConfig(ofNodes, member.id()).dataDirectory())

@@ -10,8 +10,9 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
 /**
- * The options that the user has typed, for a command or for a group above it. An option that has no
- * effect causes a warning if the result is what the user wants anyway, and an error otherwise.
+ * The options that the user has typed, for a command or for a group above it. Commands use this to
+ * report options that do not apply: with a warning ({@link #ignore}) if the command still does what
+ * the user wants, and otherwise with an error ({@link #refuse}).
  */
 public final class GivenOptions {
     private static final String SET = "--set";

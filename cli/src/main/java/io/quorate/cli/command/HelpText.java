@@ -70,7 +70,10 @@ public final class HelpText {
                 .toArray(String[]::new);
     }
 
-    /** Copies an option only if its description changes: a copy loses its link to the command. */
+    /**
+     * Returns the option with its description adapted for the help. Copies the option only if the
+     * description changes, since a copy loses its link to the command.
+     */
     private static OptionSpec described(CommandSpec command, OptionSpec option) {
         String[] description = description(command, option);
         return Arrays.equals(description, option.description())

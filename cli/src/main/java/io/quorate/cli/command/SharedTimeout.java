@@ -7,7 +7,7 @@ public final class SharedTimeout {
 
     /**
      * A call gets at least a tenth of the timeout, so that healthy nodes can still be called after
-     * a hanging node has used it up.
+     * a call to a hanging node has used up the shared timeout.
      */
     private static final int MINIMUM_DIVISOR = 10;
 

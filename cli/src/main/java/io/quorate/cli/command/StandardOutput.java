@@ -49,7 +49,8 @@ public final class StandardOutput extends PrintWriter {
     /** False if the output is a pipe that has no reader. Only Linux can detect that. */
     public boolean hasReader() {
         try (FileChannel nothing = FileChannel.open(DEV_NULL)) {
-            // Even a transfer of no bytes fails if the pipe has lost its reader.
+            // This writes nothing, since /dev/null is empty, but still fails if the pipe has no
+            // reader.
             nothing.transferTo(0, 1, target.file.getChannel());
             return true;
         } catch (IOException e) {

@@ -81,7 +81,7 @@ public final class TargetCluster {
         return folder;
     }
 
-    /** Whether {@code quorate up} can start it: not if the user listed its endpoints. */
+    /** Whether {@code quorate up} can start the cluster; false if the user listed endpoints. */
     boolean isStartable() {
         return !endpointsListed;
     }
@@ -104,8 +104,8 @@ public final class TargetCluster {
     }
 
     /**
-     * The config file in the cluster's folder, if it still lacks a member with this client address.
-     * Otherwise empty.
+     * The config file in the cluster's folder, if no member in it has this client address yet;
+     * otherwise empty.
      */
     public Optional<Path> configWithout(String clientAddress) {
         return folder.filter(found -> !clientAddress.isEmpty())

@@ -161,7 +161,10 @@ final class Demo {
         }
     }
 
-    /** Records the leader's epoch. Epochs are counted, since they need not be consecutive. */
+    /**
+     * Records the leader's epoch. Leader changes are counted as distinct epochs seen, since epoch
+     * numbers need not be consecutive.
+     */
     private void recordEpoch(DemoCluster cluster) {
         cluster.epochOfLeader().ifPresent(epochsSeen::add);
     }
@@ -187,7 +190,8 @@ final class Demo {
             return Optional.empty();
         }
         List<StatusReply> statuses = cluster.clientAddresses().stream().map(this::status).toList();
-        // A write with an unknown outcome may have been applied between two of these calls.
+        // Compare the positions again: a write with an unknown outcome may have been applied
+        // between two of these status calls.
         long positions = statuses.stream().map(StatusReply::getDigestPosition).distinct().count();
         return positions == 1 ? Optional.of(statuses) : Optional.empty();
     }

@@ -22,7 +22,8 @@ import java.util.concurrent.CompletionException;
 
 /**
  * Writes entries in order, in batches. One batch is in flight while the next is filled. The entries
- * of a batch are one transaction, except those that expire, each of which needs its own call.
+ * of a batch are written in one transaction, except that each entry with an expiry time needs its
+ * own call.
  */
 final class BatchWriter implements AutoCloseable {
     private static final int ENTRIES_MAX = 1_000;

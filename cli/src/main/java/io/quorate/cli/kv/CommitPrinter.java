@@ -14,7 +14,10 @@ import java.util.function.Supplier;
 /** Commits a transaction and prints the outcome. */
 record CommitPrinter(boolean json, PrintWriter out, PrintWriter err) {
 
-    /** Returns the exit code: a conflict has its own. Other failures are thrown. */
+    /**
+     * Commits, prints the outcome, and returns the exit code: {@code DONE} or {@code CONFLICT}.
+     * Throws any failure other than a conflict.
+     */
     int run(Supplier<Committed<Boolean>> commit) {
         try {
             print(commit.get());
@@ -29,7 +32,7 @@ record CommitPrinter(boolean json, PrintWriter out, PrintWriter err) {
     }
 
     private void print(Committed<Boolean> done) {
-        // Versionstamps are binary.
+        // Generated keys and values contain binary versionstamps, so print them in hexadecimal.
         List<String> keys = done.generatedKeys().stream().map(Bytes::toHex).toList();
         List<String> values = done.generatedValues().stream().map(Bytes::toHex).toList();
         if (json) {

@@ -36,7 +36,8 @@ record DeletionInParts(KvClient client, Mutation.DeleteRange range) {
                 if (!isTooLarge(e) || keysMax == 1) {
                     throw from.equals(range.key()) ? e : partiallyDone(e);
                 }
-                // The values are large, or other clients have written more keys in the meantime.
+                // The part was too large, so retry with half as many keys. Either its values are
+                // large, or other clients have added keys to it in the meantime.
                 keysMax /= 2;
             }
         }
@@ -58,8 +59,9 @@ record DeletionInParts(KvClient client, Mutation.DeleteRange range) {
     }
 
     /**
-     * Whether the node rejected a deletion because the range has too many keys or bytes. The code
-     * also covers malformed ranges, but {@link Mutation.DeleteRange} rejects these before any call.
+     * Whether the node rejected a deletion because the range has too many keys or bytes. A node
+     * returns the same error code for a malformed range, but {@link Mutation.DeleteRange} rejects
+     * such a range before it is sent.
      */
     static boolean isTooLarge(CompletionException failure) {
         return failure.getCause() instanceof KvClientException refused

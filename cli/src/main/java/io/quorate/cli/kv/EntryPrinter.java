@@ -56,14 +56,17 @@ final class EntryPrinter {
                 family, prefix, RangeQuery.afterPrefix(prefix), Integer.MAX_VALUE, false, false);
     }
 
-    /** Uses a single call if the result fits, since opening a scan's stream takes longer. */
+    /**
+     * Prints the result of a query. Tries a single range call first, since that is faster than
+     * opening a streaming scan.
+     */
     private int print(KvClient client, RangeQuery query, OptionalLong at) {
         RangeResult first = client.range(beginning(query), at, ReadMode.LINEARIZABLE).join();
         if (!first.hasMore() || first.entries().size() == query.limit()) {
             print(first.entries(), first::hasMore);
         } else {
-            // The result needs a scan. It starts at the first key again, so that all entries come
-            // from one version.
+            // The result does not fit into one response. Scan from the first key again, so that all
+            // entries come from one version.
             try (KvScan scan = client.scan(query, at, ReadMode.LINEARIZABLE)) {
                 print(scan, scan::hasMore);
             }

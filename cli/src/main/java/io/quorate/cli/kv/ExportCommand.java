@@ -153,12 +153,12 @@ final class ExportCommand extends KvCommand {
     }
 
     /**
-     * Adds a warning for each program whose data the export omits. Returns whether the node can
-     * list the deadlines of keys.
+     * Adds a warning for each program (a function that every replica runs) whose tables the export
+     * omits. Returns whether the node can list the expiry times of keys.
      */
     private boolean checkPrograms(KvClient client) {
         if (client.status(false).join().getProgramsCount() == 0) {
-            // This node's build has neither programs nor deadlines.
+            // The node runs a build that supports neither programs nor key expiry.
             return false;
         }
         String advice = "; 'quorate cluster backup' saves everything";

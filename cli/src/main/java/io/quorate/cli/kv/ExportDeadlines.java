@@ -20,10 +20,10 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /**
- * The deadlines of the keys of an export, and the version at which they hold. All deadlines are
- * read before the values. Otherwise a key that expires during the export would seem to have no
- * deadline. Deadlines are converted to this machine's clock, so they are right even if the
- * cluster's time is wrong.
+ * The deadlines (expiry times) of the exported keys, and the version at which they are valid. All
+ * deadlines are read before the values. Otherwise a key that expires during the export would seem
+ * to have no deadline. Deadlines are converted to this machine's clock, so they are right even if
+ * the cluster's time is wrong.
  */
 final class ExportDeadlines {
 

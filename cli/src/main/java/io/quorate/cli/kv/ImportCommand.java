@@ -54,8 +54,8 @@ final class ImportCommand extends KvCommand {
         }
         boolean isRegular = Files.isRegularFile(file);
         if (isRegular && kv.chosenFamily().isPresent()) {
-            // Check the whole file first, so that a second column family is refused before anything
-            // is written.
+            // All entries go into one column family, so a file with entries of two is refused.
+            // Check the whole file first, so that this happens before anything is written.
             try (InputStream in = new FileInputStream(file.toFile())) {
                 new EntryFile(file.toString(), kv.chosenFamily()).read(in, entry -> {});
             }

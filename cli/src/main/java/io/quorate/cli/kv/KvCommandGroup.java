@@ -92,7 +92,8 @@ public final class KvCommandGroup extends BaseCommand implements Subcommands.Gro
 
     /**
      * Applies the flags with which the shell was opened to one of its command lines. This runs
-     * after parsing, since picocli would toggle off a flag that is on by default.
+     * after parsing: if a flag were already on, picocli would toggle it off when the line repeats
+     * it.
      *
      * @throws UsageException if the line names other servers than the shell
      */
@@ -163,8 +164,8 @@ public final class KvCommandGroup extends BaseCommand implements Subcommands.Gro
     }
 
     /**
-     * The column family that {@code --cf} or the shell has selected; empty if the default applies
-     * without {@code --cf}.
+     * The column family that {@code --cf} or the shell has selected; empty if {@code --cf} was not
+     * given and the default column family is in effect.
      */
     Optional<String> chosenFamily() {
         return Optional.of(columnFamily)
@@ -339,7 +340,8 @@ public final class KvCommandGroup extends BaseCommand implements Subcommands.Gro
     }
 
     /**
-     * Adds a key or value to a JSON object: as text, or if binary, as the field {@code NAMEHex}.
+     * Adds a key or value to a JSON object, as the text field {@code name}. If it is not valid
+     * text, that field is null, and the field {@code name + "Hex"} holds it in hexadecimal.
      */
     Json put(Json object, String name, Bytes bytes) {
         String text = text(bytes);

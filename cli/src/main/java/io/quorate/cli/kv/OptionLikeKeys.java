@@ -62,8 +62,9 @@ public final class OptionLikeKeys {
     }
 
     /**
-     * The number of keys and values in the arguments. If there are more than required, an argument
-     * that looks like an option is probably a mistyped one.
+     * The number of arguments that parse as keys or values. If there are more than the command
+     * requires, the caller treats the argument that looks like an option as a mistyped option
+     * rather than as a key.
      */
     private static int keys(CommandLine root, String... words) {
         return Subcommands.parse(root, words).matchedPositionals().stream()
@@ -91,8 +92,9 @@ public final class OptionLikeKeys {
     }
 
     /**
-     * Whether the first word may be a mistake rather than a key: a single {@code -h} requests help,
-     * and a mistyped option must not become the beginning of a deleted range.
+     * Whether the word at {@code first} must not be taken as a key. That is so if it is an option
+     * and the last word, such as {@code -h}, or if it starts with a dash in {@code delete-range},
+     * where a mistyped option must not become the start of the deleted range.
      */
     private static boolean mayBeMistake(CommandSpec spec, String[] words, int first) {
         return (words.length == first + 1 && option(spec, words[first]) != null)

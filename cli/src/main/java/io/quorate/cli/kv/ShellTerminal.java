@@ -44,7 +44,7 @@ final class ShellTerminal implements ShellLines {
     /** Reads lines from the given terminal, and keeps them in the file {@code history}. */
     static ShellTerminal on(Terminal terminal, Completer completer, Path history) {
         DefaultParser parser = new DefaultParser();
-        // Lines are taken as typed: the shell has its own rules for words.
+        // Turn off JLine's escape handling: LineTokenizer handles quotes and escapes itself.
         parser.setEscapeChars(null);
         LineReaderBuilder builder =
                 LineReaderBuilder.builder()

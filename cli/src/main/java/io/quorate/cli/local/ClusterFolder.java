@@ -120,8 +120,8 @@ public final class ClusterFolder {
     }
 
     /**
-     * Returns the warnings that the previous start did not have, and stores the given ones for the
-     * next start to compare with.
+     * Returns those warnings that the previous start of the cluster did not have. Stores all given
+     * warnings, for the next start to compare with.
      */
     public List<String> newWarnings(List<String> warnings) throws IOException {
         Path file = run().resolve("warnings");

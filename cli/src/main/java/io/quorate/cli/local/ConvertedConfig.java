@@ -57,8 +57,8 @@ public final class ConvertedConfig {
     }
 
     /**
-     * Whether a setting was given explicitly. That can change its meaning, even if it has its
-     * default value.
+     * Whether a setting was given explicitly. Giving a setting can have a different effect from
+     * omitting it, even if the given value is the default.
      */
     private boolean isGiven(String key) {
         return !config.origins().getOrDefault(key, "default").equals("default");

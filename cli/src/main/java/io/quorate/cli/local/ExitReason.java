@@ -21,7 +21,10 @@ public final class ExitReason implements AutoCloseable {
         this.file = new PrintWriter(file);
     }
 
-    /** Empties the file for a new process, and returns the JVM option that passes it on. */
+    /**
+     * Empties the file for a new process, and returns the JVM option that tells the process the
+     * file's path.
+     */
     static String prepare(Path file) throws IOException {
         Files.writeString(file, "");
         return "-D" + FILE_PROPERTY + "=" + file;

@@ -165,8 +165,8 @@ public final class FolderMembers {
             DurableFiles.delete(file(changed, Mark.JOINING));
         }
         for (MemberConfig table : config().members()) {
-            // Another learner may be a voter that is being replaced, so its role in the config
-            // stays.
+            // Write the learner role to the config only for the changed node. Any other learner may
+            // be a voter that is demoted temporarily, while it is being replaced.
             boolean votes =
                     members.member(table.id())
                             .filter(known -> known.isVoter() || known.id().equals(changed))

@@ -10,7 +10,10 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** The first users of a new cluster: one for each role, and the nodes by their certificates. */
+/**
+ * Creates the first users of a new cluster: an admin, a writer and a reader with a token each, and
+ * one entry that identifies all nodes by their certificates.
+ */
 final class NewUsers {
 
     private NewUsers() {}

@@ -20,9 +20,10 @@ import java.util.stream.Stream;
  * Records the process of a node: its PID and its start time. A PID alone may have been reused by
  * another program, which must never be stopped.
  *
- * <p>If the OS exposes the command line of a process, that identifies it, and the start time need
- * not match: on Linux the start time changes when the clock is set. The log file that the process
- * has open distinguishes a moved folder from a copied one.
+ * <p>If the OS exposes command lines, the process is identified by its command line, and the start
+ * time need not match: on Linux the start time changes when the clock is set. The log file that the
+ * process has open shows which cluster folder it belongs to, so a moved folder still finds its
+ * processes, and a copied folder does not claim those of the original.
  */
 final class PidFile {
 
@@ -100,7 +101,8 @@ final class PidFile {
         try (Stream<Path> threads = Files.list(procEntry.resolve("task"))) {
             String stat = Files.readString(procEntry.resolve("stat"), StandardCharsets.ISO_8859_1);
             // In the stat file, the state follows the last ')', since the name may contain any
-            // character. While other threads remain, they may still hold files and ports.
+            // character. A zombie counts as exited only once its other threads are gone, since they
+            // may still hold files and ports.
             return stat.startsWith(") Z", stat.lastIndexOf(')')) && threads.count() == 1;
         } catch (IOException | UncheckedIOException e) {
             // This is not Linux, or the process has exited in the meantime.
@@ -115,7 +117,8 @@ final class PidFile {
             return startedAt(process, startMillis);
         }
         Path output = procEntry.resolve("fd/1");
-        // During exec, the command line of a starting process is empty or truncated.
+        // During exec, the command line of a starting process is empty or truncated, so also accept
+        // a process whose log file and start time match.
         return hasOurArguments(words, output)
                 || (isSame(output, log) && startedAt(process, startMillis));
     }

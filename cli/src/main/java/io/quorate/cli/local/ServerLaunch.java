@@ -24,7 +24,7 @@ public final class ServerLaunch {
     public static Process startDetached(List<String> command, Path log) throws IOException {
         List<String> all = new ArrayList<>();
         if (Files.isExecutable(SETSID)) {
-            // setsid executes the command in its own process, so the PID is that of the node.
+            // setsid replaces itself with the command, without forking, so the PID is the node's.
             all.add(SETSID.toString());
         }
         all.addAll(command);
@@ -37,7 +37,7 @@ public final class ServerLaunch {
                 new ProcessBuilder(command)
                         .redirectErrorStream(true)
                         .redirectOutput(Redirect.appendTo(log.toFile()));
-        // The token belongs to the user who starts the node, not to the node.
+        // Do not let the node inherit the token of the user who starts it.
         builder.environment().remove("QUORATE_TOKEN");
         return builder;
     }

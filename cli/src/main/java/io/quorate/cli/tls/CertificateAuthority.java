@@ -38,7 +38,7 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
  */
 public final class CertificateAuthority {
 
-    /** How far the clock of another machine may be behind. */
+    /** Certificates are backdated by this much, in case another machine's clock is behind. */
     private static final Duration CLOCK_ERROR = Duration.ofHours(1);
 
     private final X500Name name;
@@ -108,7 +108,10 @@ public final class CertificateAuthority {
         return new X500Name("CN=" + commonName.replaceAll("[^A-Za-z0-9 .:/_-]", "_"));
     }
 
-    /** A certificate with the identifiers of both keys, which strict verifiers require. */
+    /**
+     * Starts a certificate with the subject and authority key identifier extensions, which strict
+     * verifiers require.
+     */
     private X509v3CertificateBuilder builder(X500Name subject, KeyPair subjectKeys) {
         Instant now = Instant.now();
         X509v3CertificateBuilder builder =

@@ -20,8 +20,8 @@ import org.bouncycastle.asn1.x509.GeneralName;
 /**
  * Replaces the certificates in the folder {@code tls} of a cluster. The private key of their
  * certificate authority was not kept, so a new authority signs the new ones. The files change in
- * three steps: {@link #prepare}, {@link #install} and {@link #finish}. Nodes that are one step
- * apart accept each other.
+ * three steps: {@link #prepare}, {@link #install} and {@link #finish}. Two nodes accept each
+ * other's certificates as long as the files that they have loaded are at most one step apart.
  *
  * <p>The new files wait in {@code tls/next} until the end, so an interrupted renewal can be
  * repeated with the same authority.
