@@ -37,9 +37,10 @@ public record CertificateValidity(
     }
 
     /**
-     * The validity of the trusted authorities that are in use. An authority is omitted if it was
-     * reissued with the same key. An expired one is omitted too, unless it signs {@code chain} or
-     * all have expired.
+     * The validity periods of the trusted certificate authorities that are in use. An authority's
+     * certificate is omitted if another in the list has the same subject and key and expires later.
+     * An expired certificate is omitted too, unless it has signed a certificate in {@code chain},
+     * or all authorities have expired.
      */
     public static List<CertificateValidity> ofAuthorities(
             Path file,

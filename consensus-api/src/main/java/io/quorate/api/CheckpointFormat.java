@@ -16,8 +16,8 @@ import java.util.Set;
 public interface CheckpointFormat extends Provider {
 
     /**
-     * Checks the copies before they replace the previous snapshot, which may be the only intact one
-     * if an original file was damaged.
+     * Checks the copied files before they replace the previous snapshot. If an original file was
+     * damaged, the previous snapshot may be the only intact one.
      *
      * @param copied the names of the files that no earlier call has checked
      * @throws IOException if they are damaged, or are not the state at {@code position}

@@ -100,8 +100,8 @@ public interface ConsensusEngine extends AutoCloseable {
      * Transfers leadership to another voter, if this replica leads. Call it before {@link #close},
      * so that the others need not wait for an election timeout.
      *
-     * <p>The new leader is the reachable voter with the longest log, or the next one if the engine
-     * refuses the first as {@link ConsensusError.Invalid}.
+     * <p>The new leader is the reachable voter with the longest log. If the engine refuses that
+     * voter with {@link ConsensusError.Invalid}, the voter with the next longest log is tried.
      *
      * <p>Completes when {@link #transferLeadership} to such a voter does, and never exceptionally.
      * True means that another node now leads. False means that the engine does not support
@@ -126,8 +126,8 @@ public interface ConsensusEngine extends AutoCloseable {
 
     /**
      * Takes a snapshot of the state machine, so that the log can be compacted. Completes with the
-     * snapshot's position when it is durable. A request during a snapshot in progress shares its
-     * result.
+     * snapshot's position when it is durable. If a snapshot is already in progress, the call
+     * completes with that snapshot's result.
      *
      * <p>Completes exceptionally with a {@link ConsensusException}: {@link
      * ConsensusError.StorageFailed}, {@link ConsensusError.Unsupported}.

@@ -29,10 +29,12 @@ public interface DurableStateMachine extends StateMachine {
      */
     void commit(long position, Map<Bytes, Optional<Bytes>> sessionRows);
 
-    /** All committed rows. Called at the start, and after {@link #restore}. */
+    /** All committed rows of the session table. Called at startup, and after {@link #restore}. */
     Map<Bytes, Bytes> sessionRows();
 
-    /** Executes and commits the decisions, without rows. Do not override it. */
+    /**
+     * Executes and commits the decisions, without changing any session rows. Do not override it.
+     */
     @Override
     default List<Bytes> apply(List<Decision> decisions) {
         List<Bytes> results = new ArrayList<>(decisions.size());

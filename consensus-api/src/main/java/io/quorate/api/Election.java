@@ -55,7 +55,8 @@ public final class Election implements AutoCloseable {
 
     /**
      * Creates a builder for an election among an application's replicas: the instance whose replica
-     * leads is elected. Each replica needs one election. Close it just before the replica.
+     * leads is elected. Create one {@code Election} for each replica, and close it just before
+     * closing the replica.
      */
     public static ElectionBuilder builder(Replica replica) {
         return new ElectionBuilder(replica);
@@ -80,9 +81,10 @@ public final class Election implements AutoCloseable {
     }
 
     /**
-     * Runs {@code onDeposed}, and then hands leadership to another instance. This one may be
-     * elected again, with a new token: at once if no other can take over. A higher priority counts
-     * again after 600 election timeouts, or after a restart.
+     * Runs {@code onDeposed}, and then hands leadership to another instance. This instance may be
+     * elected again, with a new token; that happens at once if no other instance can take over. If
+     * it has a higher {@code priority} setting than the new leader, it reclaims leadership only
+     * after 600 election timeouts, or after it restarts.
      *
      * @return completes with whether another instance took over; false if this one did not lead. It
      *     completes only after the running callback has returned, so a callback must not wait for
@@ -94,7 +96,8 @@ public final class Election implements AutoCloseable {
 
     /**
      * Completes when this instance no longer takes part: normally after {@link #close}, and with a
-     * {@link ConsensusException} if its replica has failed. Only a restart helps then.
+     * {@link ConsensusException} if its replica has failed. Only a restart recovers from such a
+     * failure.
      */
     public CompletionStage<Void> ended() {
         return loop.ended()

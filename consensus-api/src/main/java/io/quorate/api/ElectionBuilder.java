@@ -49,8 +49,9 @@ public final class ElectionBuilder {
     }
 
     /**
-     * Adds a callback that stops the leader's work. It follows each {@link #onElected}, even one
-     * that threw. An instance that resigns or closes hands over only when it has returned.
+     * Adds a callback that stops the leader's work. It runs once after each {@link #onElected}
+     * call, even if that call threw. An instance that resigns or closes transfers leadership only
+     * after this callback has returned.
      */
     public ElectionBuilder onDeposed(Runnable callback) {
         Objects.requireNonNull(callback, "callback");
@@ -67,7 +68,7 @@ public final class ElectionBuilder {
     }
 
     /**
-     * Starts to take part, and returns without waiting for a leader.
+     * Joins the election, and returns without waiting for a leader.
      *
      * @throws ConsensusException as {@link ReplicaBuilder#start} does
      */

@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The thread of an {@link Election}: it follows the engine's status, and runs the callbacks.
  *
- * <p>A token is the position of a blank command that was proposed and decided while this replica
- * led in one epoch. So a majority has confirmed the leader, and later tokens are greater, with any
- * engine.
+ * <p>A fencing token is the log position of a no-op command that was both proposed and decided
+ * while this replica was the leader of the same epoch. The decision proves that a majority has
+ * confirmed the leader. Positions only grow, so later tokens are greater, with any engine.
  */
 final class ElectionLoop {
 
@@ -163,7 +163,8 @@ final class ElectionLoop {
         CompletableFuture<ProposalResult> outcome = proposeBlank.get().toCompletableFuture();
         outcome.thenAccept(
                 result -> {
-                    // A refusal is retried at the next poll, so that the loop does not spin.
+                    // Wake the loop only on success. A refused proposal is retried at the next
+                    // poll, so that the loop does not spin.
                     if (result instanceof ProposalResult.Decided) {
                         wakeUp();
                     }

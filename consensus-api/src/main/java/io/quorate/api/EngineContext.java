@@ -18,7 +18,8 @@ import java.util.Optional;
  * @param limits the limits for commands and pending requests
  * @param settings the provider's own settings
  * @param seed the seed of its random numbers (election timeouts); differs between nodes
- * @param host the node that it shares with other groups; empty for a replica on its own
+ * @param host the threads and budgets that it shares with the node's other groups; empty for a
+ *     standalone replica
  */
 public record EngineContext(
         ClusterId cluster,
@@ -41,7 +42,7 @@ public record EngineContext(
         }
     }
 
-    /** The context of a replica that has its node to itself. */
+    /** Creates the context of a standalone replica, which shares its node with no other group. */
     public EngineContext(
             ClusterId cluster,
             int group,

@@ -35,8 +35,8 @@ public final class FileSnapshot implements StateSnapshot {
     }
 
     /**
-     * Takes over a directory with the state at {@code position}, and deletes it when the snapshot
-     * is closed. The state machine's own files must be durable up to that position.
+     * Takes ownership of a directory with the state at {@code position}, and deletes it when the
+     * snapshot is closed. The state machine's own files must be durable up to that position.
      *
      * @param directory has no subdirectories, and does not change; hard links make it cheap to
      *     create

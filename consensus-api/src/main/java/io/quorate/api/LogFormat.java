@@ -32,8 +32,8 @@ public interface LogFormat {
     }
 
     /**
-     * Compacts a log. The result commits the node to the same votes and promises as the given log,
-     * but omits the commands that later records replace or that the snapshot contains.
+     * Compacts a log. The result preserves the votes and promises that the given log records, but
+     * omits the commands that later records replace or that the snapshot contains.
      *
      * @param outlines the outlines of all records of a log, in order
      * @param snapshot the snapshot that the node will start with: its own, or a newer one of a peer

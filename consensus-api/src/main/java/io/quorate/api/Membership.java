@@ -50,7 +50,7 @@ public record Membership(long version, List<Member> members) {
     }
 
     public Optional<Member> member(NodeId id) {
-        // A plain loop, because cores call this on their hot path.
+        // A plain loop, because the consensus protocols call this on their hot path.
         for (Member member : members) {
             if (member.id().equals(id)) {
                 return Optional.of(member);

@@ -42,8 +42,8 @@ public record NodeId(int value) implements Comparable<NodeId> {
         return Integer.compare(value, other.value);
     }
 
-    // Written by hand: cores compare IDs constantly, and a record's generated equals is slow until
-    // it is compiled.
+    // Written by hand: the consensus protocols compare IDs constantly, and a record's generated
+    // equals is slow until the JIT compiles it.
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof NodeId id && id.value == value;

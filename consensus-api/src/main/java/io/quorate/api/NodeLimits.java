@@ -3,25 +3,27 @@ package io.quorate.api;
 import java.time.Duration;
 
 /**
- * What all groups of a {@link ReplicaNode} share.
+ * The resource limits and the failure timeout that all groups of a {@link ReplicaNode} share.
  *
  * @param requestBytesMax the memory for pending commands and unprocessed messages. A group's queue
  *     may grow only while it is smaller than the memory that is still free, so busy groups get
  *     equal parts
- * @param logBytesMax the size of all groups' records at which the largest groups take snapshots. A
- *     command counts at least 256 bytes, for the memory that indexes it
+ * @param logBytesMax the total size of all groups' log records above which the groups with the most
+ *     records take snapshots. Each command counts as at least 256 bytes, to account for the memory
+ *     that indexes it
  * @param applyThreads the threads that run state machines. A state machine that blocks holds one of
  *     them
- * @param silenceTimeout after how long without a heartbeat another node counts as down, so that the
- *     sleeping groups that it leads elect new leaders
+ * @param silenceTimeout the time without a heartbeat after which another node counts as down. The
+ *     sleeping (idle) groups that the silent node leads then elect new leaders
  */
 public record NodeLimits(
         long requestBytesMax, long logBytesMax, int applyThreads, Duration silenceTimeout) {
     private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
 
     /**
-     * A quarter of the heap for requests, from 32 to 256 MiB; a log as large as the heap, up to 1
-     * GiB; 12 threads; 1 s.
+     * The default limits. Requests get a quarter of the heap, from 32 to 256 MiB, and the log may
+     * be as large as the heap, up to 1 GiB. There are 12 apply threads, and the silence timeout is
+     * 1 s.
      */
     public static final NodeLimits DEFAULT =
             new NodeLimits(

@@ -9,12 +9,12 @@ import java.util.Optional;
  * @param open those of them that are open
  * @param leading the open groups that it leads
  * @param leaderless the open groups whose leader it does not know
- * @param asleep the open groups that sleep
+ * @param asleep the open groups that are paused because they are idle
  * @param failed the open groups that have stopped after an error
  * @param requestBytes the part of {@link NodeLimits#requestBytesMax} in use
  * @param logBytes the size of the log's segments
  * @param logSyncs the syncs of the log since it was created
- * @param failure why the whole node has stopped; only a new start helps then
+ * @param failure why the whole node has stopped; only a restart recovers from such a failure
  */
 public record NodeStatus(
         int groups,

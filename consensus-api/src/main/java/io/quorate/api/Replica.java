@@ -88,9 +88,10 @@ public final class Replica implements AutoCloseable {
     }
 
     /**
-     * As {@link #submit(Bytes)}, for a caller who may repeat the call, at any replica. For {@link
-     * SubmitLimits#keyLifetime}, the same key and command get the first result without being
-     * applied again. The same key with other bytes fails with {@link ConsensusError.Invalid}.
+     * As {@link #submit(Bytes)}, for a caller who may repeat the call, at any replica. Within
+     * {@link SubmitLimits#keyLifetime}, a call with the same key and command gets the first call's
+     * result, and the command is not applied again. The same key with other bytes fails with {@link
+     * ConsensusError.Invalid}.
      *
      * @param key an idempotency key of 1 to {@link SubmitLimits#KEY_BYTES_MAX} bytes, such as a
      *     UUID
@@ -107,8 +108,8 @@ public final class Replica implements AutoCloseable {
     }
 
     /**
-     * Checks a command before it is proposed: a typed state machine stops at a command that it
-     * cannot decode, so none may reach the log.
+     * Checks a command before it is proposed: a typed state machine fails on a command that it
+     * cannot decode, so such a command must never reach the log.
      */
     private @Nullable ConsensusError problemOf(Bytes command) {
         Objects.requireNonNull(command, "command");
@@ -208,7 +209,7 @@ public final class Replica implements AutoCloseable {
 
     /**
      * Why this replica has stopped by itself: an error of its engine, or damage in its files. Only
-     * a new start helps then.
+     * a restart recovers from such a failure.
      */
     public Optional<ConsensusError> failure() {
         return sessions.failure().or(() -> engine.status().failure());

@@ -22,14 +22,20 @@ record ReplicaAssembly(
         Limits limits,
         List<EngineListener> listeners) {
 
-    /** The log and the snapshot may each need a repair, and more damage may appear meanwhile. */
+    /**
+     * The most attempts to start. Several may be needed: the log and the snapshot may each need a
+     * repair, and more damage may appear meanwhile.
+     */
     private static final int ATTEMPTS_MAX = 8;
 
     record Part<P extends Provider>(P provider, Settings settings) {}
 
     record Limits(EngineLimits engine, TransportLimits transport, SubmitLimits submit) {}
 
-    /** Starts the replica, after as many repairs as it takes. */
+    /**
+     * Starts the replica. If the storage is corrupt and repair is enabled, repairs it and tries
+     * again, up to {@link #ATTEMPTS_MAX} attempts in all.
+     */
     Replica start() {
         Optional<ReplicaRuntime> runtime = ServiceLoader.load(ReplicaRuntime.class).findFirst();
         Optional<LogRepair> repair =

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A node that hosts the {@link Replica}s of many groups, each with its own state machine, members
- * and engine. They share one transport, one log and a fixed number of threads, and idle groups
- * sleep.
+ * and engine. They share one transport, one log and a fixed number of threads, and an idle group
+ * sleeps: it is paused until its next request.
  *
  * <pre>{@code
  * List<Member> nodes = Member.voters("host1:7100", "host2:7100", "host3:7100");
@@ -29,9 +29,10 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>Any thread may call any method, but those that add, open, join, change or remove a group
- * block, so a stage of a replica must not call them. They throw a {@link ConsensusException}; with
- * {@link ConsensusError.Invalid} nothing has changed.
+ * <p>Any thread may call any method. The methods that add, open, join, change or remove a group are
+ * blocking, so do not call them from a callback on a replica's {@code CompletionStage}. On failure
+ * they throw a {@link ConsensusException}; if its error is {@link ConsensusError.Invalid}, nothing
+ * has changed.
  */
 public final class ReplicaNode implements AutoCloseable {
 
@@ -47,8 +48,8 @@ public final class ReplicaNode implements AutoCloseable {
     private final Map<Integer, Open> open = new ConcurrentHashMap<>();
 
     /**
-     * The members of the last group that was added. Many groups have the same members, which need
-     * only one check.
+     * The members of the last group that was added. Many groups have the same members, so this
+     * avoids checking their addresses again.
      */
     private volatile List<Member> lastChecked = List.of();
 
@@ -69,7 +70,8 @@ public final class ReplicaNode implements AutoCloseable {
      * Creates a builder for a node.
      *
      * @param self this node's ID
-     * @param nodes this node, and the others that are known now. A group may have more members
+     * @param nodes this node, and the other nodes that are known now. A group may also have members
+     *     that are not in this list
      * @param folder the directory for its log, which nothing else may use; created if it is missing
      */
     public static ReplicaNodeBuilder builder(NodeId self, List<Member> nodes, Path folder) {
@@ -95,8 +97,8 @@ public final class ReplicaNode implements AutoCloseable {
     /**
      * Creates this node's replica of a new group, durably, and opens it. Call it on each member,
      * with the same members and engine. If the node stores that group already, this opens it. After
-     * a {@link #remove}, it creates another group, even if other nodes still run the removed one;
-     * see {@link #hasHosted}.
+     * a {@link #remove}, this creates a new group with the same number, even if other nodes still
+     * run the removed group; see {@link #hasHosted}.
      *
      * @param group from 0 to {@link #GROUP_MAX}
      * @param members the members that the group begins with, including this node
@@ -140,7 +142,8 @@ public final class ReplicaNode implements AutoCloseable {
     public Replica join(
             int group, List<Member> members, StateMachine stateMachine, Duration timeout) {
         long deadline = System.nanoTime() + timeout.toNanos();
-        // A stored replica opens first, since the group may need it for a quorum.
+        // If this node already stores a replica, open it before asking to join: the group may need
+        // it for a quorum.
         Optional<Replica> opened =
                 groups().contains(group)
                         ? Optional.of(open(group, stateMachine))
@@ -313,9 +316,9 @@ public final class ReplicaNode implements AutoCloseable {
     }
 
     /**
-     * Hands over the groups that this node leads and that are in use, gives submitted commands a
-     * moment to complete, and closes all replicas, the transport and the log. Does nothing the
-     * second time.
+     * Transfers leadership of the groups that this node leads and that are not asleep, gives
+     * submitted commands a moment to complete, and closes all replicas, the transport and the log.
+     * Does nothing the second time.
      */
     @Override
     public void close() {

@@ -58,15 +58,15 @@ public final class ReplicaNodeBuilder {
         return this;
     }
 
-    /** Selects the engine of the groups that are added without one. */
+    /** Selects the default engine, for groups that are added without naming an engine. */
     public ReplicaNodeBuilder engine(String name) {
         engine = name;
         return this;
     }
 
     /**
-     * Sets this node's settings for all groups that run on an engine, from their start or after a
-     * change of engine.
+     * Sets this node's settings for the named engine. They apply to every group that runs on that
+     * engine, whether the group started with it or switched to it later.
      */
     public ReplicaNodeBuilder engineSettings(String name, Map<String, String> settings) {
         engineSettings.put(name, Map.copyOf(settings));
@@ -113,7 +113,7 @@ public final class ReplicaNodeBuilder {
         return this;
     }
 
-    /** Sets what all groups share. */
+    /** Sets the limits that all groups share: memory, log size, threads and the silence timeout. */
     public ReplicaNodeBuilder limits(NodeLimits limits) {
         nodeLimits = limits;
         return this;
@@ -129,8 +129,8 @@ public final class ReplicaNodeBuilder {
     }
 
     /**
-     * Makes the start {@linkplain ReplicaNode#remove remove} these groups, without repairing them
-     * first. Use it once, if a group's records are damaged and no peer has them.
+     * Makes {@link #start} {@linkplain ReplicaNode#remove remove} these groups, without repairing
+     * them first. Use it once, if a group's records are damaged and no peer has them.
      */
     public ReplicaNodeBuilder removeGroups(Set<Integer> groups) {
         removedGroups = Set.copyOf(groups);

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What the module {@code consensus-runtime} adds to a {@link Replica}: sessions, and the repair of
- * logs. Each engine of Quorate brings that module. Applications neither call nor implement this
- * interface, and it may change in any release.
+ * logs. Each of Quorate's engines depends on that module. Applications neither call nor implement
+ * this interface, and it may change in any release.
  */
 public interface ReplicaRuntime {
 
@@ -78,8 +78,9 @@ public interface ReplicaRuntime {
         Optional<CompletableFuture<Void>> repairSnapshot(int group);
 
         /**
-         * Completes when this node is a member of the group and stores it, with a position that was
-         * decided by then. Cancelling the result ends the attempt.
+         * Asks to join a group, and completes when this node is a member and stores the group. The
+         * result is a position that was decided by then, up to which the replica must catch up.
+         * Cancelling the result ends the attempt.
          */
         CompletableFuture<Long> requestJoin(int group, List<Member> members);
 
@@ -140,7 +141,10 @@ public interface ReplicaRuntime {
         /** As {@link ConsensusEngine#read}, but retries during an election. */
         CompletionStage<ReadResult> read(ReadMode mode);
 
-        /** Proposes a command that the state machine does not see, if all members understand it. */
+        /**
+         * Proposes a no-op command, which the state machine does not see. It may be refused if a
+         * member is not known to support such commands.
+         */
         CompletionStage<ProposalResult> proposeBlank();
 
         /** Refuses new commands, and completes when the submitted ones have completed. */
@@ -166,7 +170,8 @@ public interface ReplicaRuntime {
          * Repairs the closed storage. Blocks until peers have supplied the missing data.
          *
          * @param applied the last applied position of the state machine
-         * @param transports creates a transport from the storage's incarnation and the first engine
+         * @param transports creates a transport from the storage's incarnation and the name of the
+         *     engine that the group began with
          */
         void repair(
                 ConsensusError.Corrupt damage,
@@ -174,7 +179,10 @@ public interface ReplicaRuntime {
                 List<Member> members,
                 BiFunction<UUID, String, Transport> transports);
 
-        /** Scrubs the open storage and serves damaged peers, until the result is closed. */
+        /**
+         * Scans the open storage for damage, and supplies repair data to peers whose storage is
+         * damaged, until the result is closed.
+         */
         AutoCloseable scrub(ConsensusEngine engine, Transport transport, Sessions sessions);
     }
 }

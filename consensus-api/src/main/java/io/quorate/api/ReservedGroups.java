@@ -17,7 +17,10 @@ public final class ReservedGroups {
     /** Clock readings, exchanged with servers that do not send {@link #NODE_INFO}. */
     public static final int LEGACY_CLOCKS = 2;
 
-    /** Lists of programs, exchanged with servers that do not send {@link #NODE_INFO}. */
+    /**
+     * Lists of the installed key-value programs (stored procedures), exchanged with servers that do
+     * not send {@link #NODE_INFO}.
+     */
     public static final int LEGACY_PROGRAMS = 8;
 
     /** The periodic message in which a server describes itself to its peers. */
@@ -38,7 +41,10 @@ public final class ReservedGroups {
     /** As {@link #SUBMIT}, for all groups of a {@link ReplicaNode}. */
     public static final int HOSTED_SUBMIT = REPAIR + 3;
 
-    /** The boot handshake between {@link ReplicaNode}s. */
+    /**
+     * The handshake that {@link ReplicaNode}s perform after each boot, to detect a node whose
+     * storage was wiped or replaced by an older copy.
+     */
     public static final int HOSTED_BOOTS = REPAIR + 4;
 
     /** The heartbeats between {@link ReplicaNode}s, and their requests to join a group. */

@@ -43,8 +43,8 @@ public interface SnapshotStore {
     }
 
     /**
-     * Whether an export is being written or was read recently. A new snapshot would abort its
-     * transfer. Never blocks.
+     * Whether an export of a checkpoint (see {@link #transferable}) is being written or was read
+     * recently. A new snapshot would abort the transfer of that export. Never blocks.
      */
     default boolean isExporting() {
         return false;

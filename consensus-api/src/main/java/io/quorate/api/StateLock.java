@@ -10,9 +10,9 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
 /**
- * Prevents queries and changes of a state from running at the same time. A query never waits for
- * the lock, since it arrives on a thread of the engine: if the state is in use, the thread that
- * uses it runs the query afterwards.
+ * Prevents queries and changes of a state from running at the same time. A query arrives on a
+ * thread of the engine, which must not block, so it never waits for the lock. If the lock is held,
+ * the query is queued, and the thread that holds the lock runs it afterwards.
  */
 final class StateLock {
 
@@ -51,7 +51,8 @@ final class StateLock {
      * is released, so callbacks may queue further queries.
      */
     private void runQueries() {
-        // A waiting change goes first, and runs the remaining queries when it unlocks.
+        // A thread that is waiting in lock() has priority. It runs the remaining queries when it
+        // unlocks.
         while (!queries.isEmpty() && !permit.hasQueuedThreads() && permit.tryAcquire()) {
             List<Runnable> completions = new ArrayList<>();
             for (Supplier<Runnable> next = queries.poll(); next != null; next = queries.poll()) {

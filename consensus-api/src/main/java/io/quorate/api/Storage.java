@@ -80,8 +80,8 @@ public interface Storage extends AutoCloseable {
 
     /**
      * Assigns the storage to another engine, so that opening it for the previous engine fails from
-     * then on. Durable on return; a crash leaves it assigned to one of the two. Does nothing if it
-     * already belongs to that engine.
+     * then on. The change is durable on return; a crash leaves the storage assigned to either the
+     * old or the new engine. Does nothing if it already belongs to that engine.
      *
      * @throws ConsensusException with {@link ConsensusError.StorageFailed}, {@link
      *     ConsensusError.DiskFull} if a full disk prevents the change, or {@link

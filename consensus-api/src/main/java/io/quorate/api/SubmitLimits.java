@@ -3,12 +3,12 @@ package io.quorate.api;
 import java.time.Duration;
 
 /**
- * The limits of {@link Replica#submit}. Replicas may have different ones: each command carries
- * those of the replica that it was submitted to.
+ * The limits of {@link Replica#submit}. They may differ between replicas: each command carries the
+ * limits of the replica that it was submitted to.
  *
  * @param timeout how long a submitted command or a read waits for a leader and retries
  * @param keyLifetime how long the group remembers an idempotency key, counted from its first use
- * @param keysMax the most keys that the group remembers; a command with an additional one is
+ * @param keysMax the most keys that the group remembers; at this limit, a command with a new key is
  *     refused
  */
 public record SubmitLimits(Duration timeout, Duration keyLifetime, int keysMax) {

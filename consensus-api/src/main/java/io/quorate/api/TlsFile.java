@@ -59,8 +59,8 @@ final class TlsFile {
     byte[] certificates() throws IOException {
         int last = text.lastIndexOf("-----BEGIN");
         if (last >= 0 && !END.matcher(text).find(last)) {
-            // Otherwise the complete blocks before the truncated one would be taken for the whole
-            // chain or bundle.
+            // Reject a file whose last PEM block is truncated. Otherwise the complete blocks before
+            // it would be mistaken for the whole chain or bundle.
             throw new IOException("its last block is cut short; copy the file again");
         }
         List<Der> found = blocks(CERTIFICATE.matcher(text).find() ? CERTIFICATE : BUNDLE);

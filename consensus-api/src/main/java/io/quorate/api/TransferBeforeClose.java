@@ -45,8 +45,8 @@ final class TransferBeforeClose {
     }
 
     /**
-     * The peers whose links are not down. A peer that has just closed has not timed out yet, but
-     * its connection is gone.
+     * Filters out the peers whose link is disconnected. A peer that has just shut down still looks
+     * reachable by the time of its last message, but its connection is already gone.
      */
     private static List<NodeId> connected(List<NodeId> peers, List<PeerLink> links) {
         return peers.stream()

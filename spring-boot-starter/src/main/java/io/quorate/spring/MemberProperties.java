@@ -8,7 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Parses the members. Voters are addresses, numbered from 1, or all of the form {@code ID=address}.
+ * Parses the properties that list the members. Either all voters are plain addresses, which get IDs
+ * from 1 in order, or all have the form {@code ID=address}.
  */
 final class MemberProperties {
 

@@ -9,7 +9,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 /**
- * The beans that show a replica to operators. Each exists only if the application has its library.
+ * The beans for monitoring a replica: metrics, the Actuator endpoint and the health indicator. Each
+ * exists only if the library that it needs is on the class path.
  */
 final class Observation {
 

@@ -13,13 +13,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * The properties of one kind of part: engines, transports or storages.
  *
- * @param kind the property that selects the part; its plural holds the settings
+ * @param kind the name of the property that selects the provider, such as {@code engine}; the
+ *     providers' settings are under its plural, such as {@code engines}
  * @param written the settings by provider, with keys in any of Spring's notations
  */
 record PartProperties<P extends Provider>(
         String kind, Providers<P> providers, Map<String, Map<String, String>> written) {
 
-    /** The named provider, else the default one, else the only one on the class path. */
+    /**
+     * Returns the provider called {@code name}. If that is null, returns the only provider on the
+     * class path, or else the default, {@code usual}.
+     */
     P select(@Nullable String name, String usual) {
         if (name == null && providers.all().size() == 1) {
             return providers.all().get(0);
@@ -58,7 +62,8 @@ record PartProperties<P extends Provider>(
 
     private Map<String, String> settings(P provider) {
         Map<String, String> settings = new LinkedHashMap<>();
-        // Spring lists the source with the highest precedence first.
+        // If a key occurs in several spellings, keep the first value: Spring lists the property
+        // source with the highest precedence first.
         written.getOrDefault(provider.name(), Map.of())
                 .forEach((key, value) -> settings.putIfAbsent(ownKey(provider, key), value));
         SettingProblem.refuse(provider.problems(Settings.of(provider, settings)));

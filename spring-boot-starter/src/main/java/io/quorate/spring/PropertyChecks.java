@@ -9,13 +9,14 @@ final class PropertyChecks {
 
     private PropertyChecks() {}
 
-    /** An error about a property, whose name is given without {@code quorate}. */
+    /** An error about a property, whose name is passed without the prefix {@code quorate}. */
     static ConsensusException invalid(String property, String problem) {
         return new ConsensusError.Invalid("quorate." + property + ": " + problem).asException();
     }
 
     /**
-     * Returns the value that {@code parse} makes of a property, or throws an error that names it.
+     * Returns the result of {@code parse}. If parsing fails, throws an error that names the
+     * property.
      */
     static <T> T parsed(String property, Supplier<T> parse) {
         try {

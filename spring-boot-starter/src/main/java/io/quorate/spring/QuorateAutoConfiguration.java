@@ -82,8 +82,8 @@ public class QuorateAutoConfiguration {
     }
 
     /**
-     * Closes the elections, which hands over leadership, as soon as the shutdown begins, since the
-     * web server may take long to finish its requests.
+     * Closes the elections as soon as the shutdown begins. This transfers leadership without
+     * waiting for the web server, which may take long to finish its requests.
      */
     @Bean
     ApplicationListener<ContextClosedEvent> quorateElectionCloser(ApplicationContext context) {
@@ -102,7 +102,8 @@ public class QuorateAutoConfiguration {
     }
 
     /**
-     * Reads {@code quorate.enabled} as the properties do, so that a misspelled value is an error.
+     * Tests {@code quorate.enabled}. It binds the value as a boolean, as Spring does for
+     * configuration properties, so that a misspelled value is an error.
      */
     static final class Enabled implements Condition {
         @Override

@@ -2,7 +2,10 @@ package io.quorate.spring;
 
 import io.quorate.api.ReplicaBuilder;
 
-/** A bean that changes the replica's builder after the properties, for limits and listeners. */
+/**
+ * A bean that adjusts the replica's builder after the properties have been applied, for example to
+ * set limits or add listeners.
+ */
 @FunctionalInterface
 public interface ReplicaCustomizer {
 

@@ -51,8 +51,9 @@ public final class ReplicaEndpoint {
     }
 
     /**
-     * Changes the engine of all replicas. After 400, or 409 from a replica that does not lead,
-     * nothing has changed; after 503, the change may still happen.
+     * Changes the engine of all replicas. HTTP status 400 (invalid request) or 409 (this replica is
+     * not the leader) means that nothing has changed; after status 503, the change may still
+     * happen.
      */
     @WriteOperation
     public WebEndpointResponse<Map<String, Object>> changeEngine(String engine) {

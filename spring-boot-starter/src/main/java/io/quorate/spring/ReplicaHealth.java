@@ -17,7 +17,10 @@ import java.util.concurrent.TimeUnit;
  */
 record ReplicaHealth(String status, Map<String, Object> details) {
 
-    /** Shorter than the second that a probe of Kubernetes waits by default. */
+    /**
+     * The timeout for the health check's read: below the default timeout of a Kubernetes probe, 1
+     * s.
+     */
     private static final long READ_MILLIS_MAX = 800;
 
     /** Checks the replica, and blocks for a moment if it lags. */
@@ -34,7 +37,10 @@ record ReplicaHealth(String status, Map<String, Object> details) {
         return new ReplicaHealth(problem.isEmpty() ? "UP" : "OUT_OF_SERVICE", details);
     }
 
-    /** A read proves that the leader has a majority, and that this replica has caught up. */
+    /**
+     * Why the replica cannot serve; empty if it can. It tries a linearizable read, whose success
+     * proves that the leader has a majority, and that this replica has caught up.
+     */
     private static Optional<String> problem(Replica replica) {
         EngineStatus status = replica.engine().status();
         if (!status.membership().contains(status.node())) {
@@ -58,7 +64,7 @@ record ReplicaHealth(String status, Map<String, Object> details) {
                 .join();
     }
 
-    /** The status as JSON shows it; {@code leader} is absent if none is known. */
+    /** The engine's status as a map, for JSON output; {@code leader} is absent if none is known. */
     static Map<String, Object> details(ConsensusEngine engine, EngineStatus status) {
         Map<String, Object> details = new LinkedHashMap<>();
         details.put("node", status.node().value());

@@ -77,7 +77,10 @@ record ReplicaSetup(QuorateProperties properties) {
                 requireNonNullElse(given.keysMax(), usual.keysMax()));
     }
 
-    /** Other engines may have settings too, since the group can change to them. */
+    /**
+     * Selects the initial engine. Settings for other engines are allowed too, since the group can
+     * switch to them later.
+     */
     private void selectEngine(ReplicaBuilder builder) {
         PartProperties<EngineProvider> engines =
                 new PartProperties<>("engine", Providers.engines(), properties.engines());

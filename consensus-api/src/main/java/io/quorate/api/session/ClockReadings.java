@@ -10,8 +10,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * The clocks of the nodes, as far as this node knows them. Each reading advances with this node's
- * monotonic clock, so setting one clock does not affect the readings of the others.
+ * This node's estimates of the wall clocks of all nodes. Each reading is stored as an offset from
+ * this node's monotonic clock and advances with it, so setting one node's wall clock does not
+ * affect the estimates for the other nodes.
  *
  * <p>Thread-safe.
  */
@@ -61,7 +62,7 @@ public final class ClockReadings {
         sorted = offsets.values().stream().sorted().toList();
     }
 
-    /** Forgets the clocks of all nodes but these. */
+    /** Forgets the clock readings of the nodes that are not in {@code peers}. */
     public synchronized void retain(Collection<NodeId> peers) {
         if (offsets.keySet().retainAll(peers)) {
             sorted = offsets.values().stream().sorted().toList();
@@ -69,8 +70,8 @@ public final class ClockReadings {
     }
 
     /**
-     * Replaces the reading of this node's clock from the startup by its current reading, unless
-     * that is later than {@code latestMillis}.
+     * Accepts any jump of this node's wall clock, by replacing the reading taken at startup with
+     * the current reading. Does nothing if the current reading is later than {@code latestMillis}.
      */
     public void adoptOwnClock(long latestMillis) {
         long current = currentOffset();
@@ -102,9 +103,10 @@ public final class ClockReadings {
     }
 
     /**
-     * The median of all known clocks; for an even number of clocks, the lower median. This node's
-     * clock counts with its reading at startup, so a later jump has no effect. Its current reading
-     * counts only if the sole other clock confirms it.
+     * The median of all known clocks; for an even number of clocks, the lower median. For this
+     * node's clock it uses {@link #ownOffset}, so a later jump of the wall clock has no effect. It
+     * uses the current wall clock instead only if exactly one other clock is known, and agrees with
+     * it.
      */
     long agreedMillis() {
         return median(isConfirmed() ? currentOffset() : ownOffset) + monotonicMillis();

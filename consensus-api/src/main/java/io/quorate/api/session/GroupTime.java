@@ -7,11 +7,11 @@ import java.util.function.LongUnaryOperator;
 /**
  * The timestamp for the commands that this node proposes, in milliseconds since 1970.
  *
- * <p>The group's time is the latest timestamp of any applied command. Sessions expire by it, so it
- * must advance as fast as real time: it never goes back, never jumps because one clock is wrong,
- * and continues from its current value even if that is ahead of all clocks. So the timestamp is the
- * later of two times: the median of the nodes' clocks, and the last sampled group's time plus the
- * monotonic time elapsed since.
+ * <p>The group's time is the latest timestamp of any applied command. Session expiry is measured in
+ * that time, so it must advance as fast as real time: it never goes back, never jumps because one
+ * clock is wrong, and continues from its current value even if that is ahead of all clocks. So the
+ * timestamp is the later of two times: the median of the nodes' clocks, and the last sample of the
+ * group's time plus the monotonic time elapsed since that sample.
  */
 public final class GroupTime implements LongSupplier {
 
@@ -30,21 +30,25 @@ public final class GroupTime implements LongSupplier {
         this.applied = applied;
     }
 
-    /** Reads the group's time. Called at intervals, so that a new leader continues from there. */
+    /**
+     * Samples the group's time. Called periodically, so that this node can continue from the
+     * sampled time if it becomes the leader.
+     */
     public void sample() {
         seen.accumulateAndGet(applied.getAsLong() - readings.monotonicMillis(), Math::max);
     }
 
     /**
-     * Forgets the earlier samples, after the group has agreed on a time that may be behind them.
+     * Discards the earlier samples, and takes a new one. Call it after the group has agreed on a
+     * time that may be earlier than those samples predict.
      */
     public void restart() {
         seen.set(applied.getAsLong() - readings.monotonicMillis());
     }
 
     /**
-     * The last sampled group's time, plus the monotonic time elapsed since. Wall clocks are used
-     * only if the group has no time yet.
+     * The last sample of the group's time, plus the monotonic time elapsed since that sample. Wall
+     * clocks are used only if the group has no time yet.
      */
     public long continued() {
         return applied.getAsLong() == 0 ? getAsLong() : sinceSeen();
@@ -61,10 +65,11 @@ public final class GroupTime implements LongSupplier {
     }
 
     /**
-     * The timestamp for a group whose time has an offset from the clocks.
+     * Like {@link #getAsLong}, but adds an offset to the median of the nodes' clocks. This is for a
+     * group whose time runs at an offset from the wall clocks.
      *
-     * @param offset returns what to add to the clocks, given how far the group's time is ahead of
-     *     them
+     * @param offset receives how far the group's time is ahead of that median, and returns the
+     *     offset to add, both in milliseconds
      */
     public long withOffset(LongUnaryOperator offset) {
         long continued = sinceSeen();

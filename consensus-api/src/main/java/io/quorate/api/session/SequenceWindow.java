@@ -5,8 +5,9 @@ import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Values by sequence number, for the numbers just above a floor that only rises. Memory grows with
- * the distance of the highest number from the floor, which the caller limits. Not thread-safe.
+ * A sliding window that maps sequence numbers to values. It holds only numbers above a floor, which
+ * never decreases. Memory use grows with the distance from the floor to the highest number, so the
+ * caller must limit that distance. Not thread-safe.
  */
 public final class SequenceWindow<T> {
 

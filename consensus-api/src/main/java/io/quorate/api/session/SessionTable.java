@@ -47,7 +47,10 @@ public final class SessionTable {
         private final long timeoutMillis;
         private long lastMillis;
 
-        /** The window's floor is the highest acknowledged sequence number. */
+        /**
+         * The outcomes by sequence number. The window's floor is the highest sequence number that
+         * the client has acknowledged.
+         */
         private final SequenceWindow<Bytes> outcomes;
 
         private Session(long id, long timeoutMillis, long lastMillis, long acknowledged) {
@@ -61,7 +64,10 @@ public final class SessionTable {
             return id;
         }
 
-        /** The highest sequence number up to which the client will send no command again. */
+        /**
+         * The highest acknowledged sequence number: the client will not resend any command up to
+         * this number.
+         */
         public long acknowledged() {
             return outcomes.floor();
         }
@@ -99,7 +105,10 @@ public final class SessionTable {
                             .thenComparingLong(Session::id));
     private long nowMillis;
 
-    /** The session that {@link #find} returned last, since commands of one session come in runs. */
+    /**
+     * Caches the session that {@link #find} returned last, since consecutive commands often belong
+     * to the same session.
+     */
     private @Nullable Session recent;
 
     /** No session expires before this time has passed. */
@@ -132,7 +141,7 @@ public final class SessionTable {
         nowMillis = storedMillis;
     }
 
-    /** Adds a stored session. Its outcomes follow by {@link #addOutcome}. */
+    /** Adds a stored session. Load its outcomes afterwards with {@link #addOutcome}. */
     public void loadSession(long id, Bytes record) {
         ByteBuffer in = record.asByteBuffer();
         Session session = new Session(id, in.getLong(), in.getLong(), in.getLong());
@@ -231,8 +240,9 @@ public final class SessionTable {
     }
 
     /**
-     * Whether a command without an outcome may run. A late duplicate of an acknowledged command may
-     * not.
+     * Whether a command that has no recorded outcome may run. Its sequence number must be above the
+     * highest acknowledged one, by at most the window size. This rejects a late duplicate of an
+     * acknowledged command.
      */
     public boolean isInWindow(Session session, long sequence) {
         return sequence > session.acknowledged() && sequence - session.acknowledged() <= windowSize;

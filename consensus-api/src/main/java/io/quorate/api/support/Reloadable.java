@@ -24,9 +24,12 @@ public final class Reloadable<T> implements Supplier<T> {
 
     /** What a {@link #reload} has found. */
     public enum Outcome {
-        /** The files hold the present value, or have the same problem as before. */
+        /**
+         * The value was not replaced, and there is no new problem: the files are unchanged, are
+         * still being written, or were refused for the same reason as before.
+         */
         UNCHANGED,
-        /** The files have changed, and their content is the value now. */
+        /** The files have changed, and the value was reloaded from them. */
         LOADED,
         /** The files have a new {@link #problem}. */
         REFUSED

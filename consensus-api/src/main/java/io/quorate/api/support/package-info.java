@@ -1,5 +1,6 @@
 /**
- * File handling that Quorate's modules share. It needs no library, and is no contract of a part.
+ * File handling that Quorate's modules share. It depends on no library, and is not part of the
+ * contracts for engines, transports, storages or state machines.
  */
 @NullMarked
 package io.quorate.api.support;

@@ -24,7 +24,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A fake server that sends prepared responses, one for each call, and lets all later calls succeed.
+ * A fake server that answers each call with the next queued response. When no response is queued,
+ * calls succeed by default.
  */
 public final class FakeNode implements AutoCloseable {
 

@@ -31,8 +31,8 @@ public abstract class KvClientTck extends KvClientFixture {
     private static final Duration LONG = Duration.ofSeconds(50);
 
     /**
-     * A timeout for tests that wait until it expires. After {@link #loadClasses}, it is long enough
-     * for a call to reach its node.
+     * A timeout for tests that wait until it expires. Once {@link #loadClasses} has warmed up the
+     * JVM, it is long enough for a call to reach its node.
      */
     private static final Duration SHORT = Duration.ofSeconds(3);
 
@@ -291,7 +291,10 @@ public abstract class KvClientTck extends KvClientFixture {
                 .satisfies(hasExactly("the client is closed"));
     }
 
-    /** Makes the first calls of this JVM, which can take seconds on a busy machine. */
+    /**
+     * Warms up the JVM with a write and a read. The first calls load classes, which can take
+     * seconds on a busy machine.
+     */
     private void loadClasses() throws Exception {
         try (FakeNode node = new FakeNode(protocol());
                 KvClient client = client(LONG, node.address())) {

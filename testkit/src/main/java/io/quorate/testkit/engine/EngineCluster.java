@@ -292,7 +292,8 @@ public final class EngineCluster implements AutoCloseable {
 
     /**
      * Finds out whether a command of unknown outcome was decided. It proposes a barrier command:
-     * once that is decided, no older command can still be, so the leader's list has the answer.
+     * once the barrier is decided, no earlier proposal can be decided later. So the command was
+     * decided exactly if it is in the leader's list of applied commands.
      */
     private boolean wasDecided(String command) {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
@@ -315,7 +316,7 @@ public final class EngineCluster implements AutoCloseable {
         }
     }
 
-    /** Waits for a condition, and fails with the status of all nodes if it does not come. */
+    /** Waits for a condition, and fails with the status of all nodes on a timeout. */
     public void await(String what, BooleanSupplier condition) {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (!condition.getAsBoolean()) {
@@ -327,9 +328,9 @@ public final class EngineCluster implements AutoCloseable {
     }
 
     /**
-     * Requires a request to succeed that only an unplanned election can make fail. It is repeated
-     * after a leader has decided a command again, and only twice, so that an engine that rarely
-     * succeeds does not pass.
+     * Asserts that a request succeeds, allowing for failures that an unplanned election causes.
+     * After a failure, it waits until a leader has decided another command, and then retries. It
+     * retries only twice, so that an engine that rarely succeeds does not pass.
      *
      * @param succeeds makes the request, given the number of the attempt
      */

@@ -35,7 +35,7 @@ abstract class KvTransactionTck extends KvVersionFixture {
     /** The number of operations in a comparison with the model, for a store in memory. */
     private static final int OPERATIONS = Integer.getInteger("quorate.kv.operations", 300_000);
 
-    /** The share of these operations that the store under test gets, if it is slow. */
+    /** The fraction of {@link #OPERATIONS} to run. Override it to run fewer on a slow store. */
     protected double operationsShare() {
         return 1;
     }

@@ -16,7 +16,7 @@ import java.util.Optional;
 /** Shortcuts for tests of a {@link VersionedStore} on top of the store under test. */
 abstract class KvVersionFixture extends KvSnapshotTck {
 
-    /** A window of few versions, so that a test can make versions expire. */
+    /** A history window that keeps only 40 versions, so that a test can make versions expire. */
     static final KeptWindow SMALL = new KeptWindow(40, 1L << 40);
 
     final VersionedStore store(String name, KeptWindow window) {

@@ -24,7 +24,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Runs programs on the real state machine in memory, at times that a test chooses. */
+/**
+ * Runs key-value programs (stored procedures) on the real state machine, with an in-memory store
+ * and a clock that the test controls.
+ */
 public final class ProgramDriver {
 
     /** The group's time at the beginning, in milliseconds since 1970. */
@@ -44,7 +47,7 @@ public final class ProgramDriver {
                         Path.of("unused"), KvLimits.DEFAULT, false, Settings.defaults(memory)));
     }
 
-    /** The command for the newest version of a program. */
+    /** The command that runs {@code call} with the newest version of its program. */
     static KvCommand.Run command(Programs programs, ProgramCall call) {
         return LimitedCall.of(run(programs, call));
     }

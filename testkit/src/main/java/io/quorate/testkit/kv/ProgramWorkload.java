@@ -27,9 +27,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Calls of programs for a simulated world, on the real key-value state machine. They are mixed with
- * time ticks, wake-ups, plain writes, keys that expire, and retries of earlier calls, all with
- * skewed clocks. A retry must get the outcome of the first call.
+ * A simulation workload that calls key-value programs (stored procedures) on the real key-value
+ * state machine. The calls are mixed with time ticks, wake-ups, plain writes, keys that expire, and
+ * retries of earlier calls, all with skewed clocks. A retry must get the outcome of the first call.
  *
  * <pre>{@code
  * simulation.running(() -> new ProgramWorkload(Programs.of(program), calls)).check(1, 100);
@@ -51,9 +51,9 @@ public final class ProgramWorkload implements SimApplication {
     private long session;
 
     /**
-     * Creates the workload of one world.
+     * Creates the workload for one simulation run.
      *
-     * @param calls draws the next call, from these random numbers alone
+     * @param calls generates the next call; it must use no randomness other than its argument
      */
     public ProgramWorkload(Programs programs, Function<SimRandom, ProgramCall> calls) {
         this.programs = programs;

@@ -105,7 +105,10 @@ final class VersionedModel {
         return outcome;
     }
 
-    /** Forgets values that no readable version shows, and returns whether the key has none left. */
+    /**
+     * Removes a key's values that are not visible at any readable version, and returns whether the
+     * key has no values left.
+     */
     private boolean isForgotten(TreeMap<Long, Optional<Bytes>> versions) {
         Map.Entry<Long, Optional<Bytes>> shown = versions.floorEntry(oldest);
         if (shown != null) {

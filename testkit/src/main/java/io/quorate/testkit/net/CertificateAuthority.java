@@ -61,7 +61,7 @@ public final class CertificateAuthority {
     }
 
     /**
-     * Creates an authority whose own certificate, and those that it issues, end after {@code
+     * Creates an authority whose own certificate, and those that it issues, expire after {@code
      * validity}.
      */
     public CertificateAuthority(String name, Duration validity) {

@@ -53,7 +53,8 @@ final class Relay {
                         thread("read", () -> read(far, back, fromTarget)),
                         thread("write", () -> write(near, back, fromTarget, whenEnded)));
         threads.forEach(Thread::start);
-        // A reset that came before the threads existed could not interrupt them, so repeat it.
+        // If reset() was called before the threads existed, it could not interrupt them, so call it
+        // again.
         if (near.isClosed()) {
             reset();
         }

@@ -30,8 +30,9 @@ final class Flood {
     private int mostQueued;
 
     /**
-     * Times some rounds without load. All later rounds share one time limit, which grows with that
-     * time, so that a slow machine gets a longer one.
+     * Measures a baseline: how long some deliveries to node 3 take without load. All later rounds
+     * under load share one time limit, which grows with the baseline, so that a slow machine gets
+     * more time.
      */
     Flood(Transport one, TransportRig.Arrivals atThree) {
         this.one = one;

@@ -16,8 +16,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A program with its own table of host names: the peer moves to another address of this machine,
- * its name changes to that address, and a node that only knows the name finds it again.
+ * A test program for a JVM with its own hosts file, which checks that a transport resolves host
+ * names again. The peer moves to another IP address of this machine, the hosts file is updated, and
+ * a node that knows only the peer's host name must reconnect to it.
  */
 final class MovedName {
 

@@ -203,7 +203,7 @@ public abstract class NetworkTck extends NetworkFixture {
         flood.exchangeWithTheOtherPeer(500);
         assertThat(link(one, TWO).dropped()).isPositive();
         long accepted = proxy.accepted();
-        // The new connections are cut too, so their handshakes wait.
+        // The proxy also holds back the bytes of new connections, so their handshakes stall.
         proxy.reset();
         flood.until("an attempt to reconnect", () -> proxy.accepted() > accepted);
         flood.exchangeWithTheOtherPeer(500);

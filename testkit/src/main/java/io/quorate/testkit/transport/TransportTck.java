@@ -51,7 +51,11 @@ public abstract class TransportTck extends TransportPeerTck {
         await("every thread to end", () -> noneLeftSince(before));
     }
 
-    /** Daemon threads that a library shares between transports may stay. */
+    /**
+     * Whether all threads that the transport started since {@code before} have exited. Only threads
+     * named after the provider count: daemon threads that a library shares between transports may
+     * stay.
+     */
     private boolean noneLeftSince(Set<Thread> before) {
         String prefix = provider().name() + "-";
         return Thread.getAllStackTraces().keySet().stream()

@@ -21,7 +21,8 @@ final class AnonymousCallLimit extends ServerStreamTracer.Factory {
     /**
      * Limits the calls of all services except one.
      *
-     * @param service the service that needs a handshake before it reads anything
+     * @param service the name of the exempt service, which reads no message before a successful
+     *     handshake
      */
     AnonymousCallLimit(String service) {
         unbounded = service + "/";

@@ -47,7 +47,8 @@ final class GrpcThreads {
         loops = List.of(messages, bulk);
         blocking = new TransportThreads("grpc", local);
         workers = blocking.pool("worker", 0, WORKERS_MAX, new SynchronousQueue<>());
-        // If every worker is busy, the event loop delivers: that is slower, but loses nothing.
+        // If every worker is busy, the event loop calls the listeners itself. That is slower, but
+        // loses no envelope.
         workers.setRejectedExecutionHandler(new ThreadPoolExecutor.CallerRunsPolicy());
     }
 
@@ -85,8 +86,8 @@ final class GrpcThreads {
     }
 
     /**
-     * Stops all threads, and waits until the deadline for all but the calling one. Workers stop
-     * first, since their last tasks may need the event loops.
+     * Stops all threads, and waits for all but the calling thread to exit, at most until the
+     * deadline. Workers stop first, since their last tasks may need the event loops.
      */
     void close(long deadlineNanos) {
         blocking.close(deadlineNanos - LOOP_SHUTDOWN_NANOS);

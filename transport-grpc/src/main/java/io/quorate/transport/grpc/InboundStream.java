@@ -108,7 +108,10 @@ final class InboundStream extends ServerCall.Listener<RawBatch> implements Inflo
         call.request(1);
     }
 
-    /** The queue is bounded, since the next batch is requested only after a delivery. */
+    /**
+     * Queues a batch for a worker to deliver. The queue stays bounded, since another batch is
+     * requested from gRPC only after one was delivered.
+     */
     private void handOver(List<Envelope> batch) {
         handedOver.add(batch);
         if (handedOverCount.getAndIncrement() == 0) {

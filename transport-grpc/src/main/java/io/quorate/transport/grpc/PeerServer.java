@@ -102,7 +102,7 @@ final class PeerServer {
                         // so a long interval is enough.
                         .keepAliveTime(settings.keepaliveTimeoutNanos(), TimeUnit.NANOSECONDS)
                         .keepAliveTimeout(settings.keepaliveTimeoutNanos(), TimeUnit.NANOSECONDS)
-                        // Callers ping every 10 s at most; see OutboundConnection.
+                        // Callers send HTTP/2 pings at least 10 s apart; see OutboundConnection.
                         .permitKeepAliveTime(5, TimeUnit.SECONDS)
                         .permitKeepAliveWithoutCalls(true)
                         .addStreamTracerFactory(new AnonymousCallLimit(Wire.DESCRIPTOR.getName()))

@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  * Mutual TLS. Connections that are opened after a change of the files use the new ones.
  *
  * <p>The caller checks that the peer's certificate names the host that it dialed, unless {@code
- * tls_host_name} is off. The handshake that follows checks on both sides that it names the node.
+ * tls_host_name} is off. In the Quorate handshake that follows, each side checks that the other's
+ * certificate was issued for the node that it claims to be.
  */
 final class Tls {
 

@@ -13,9 +13,9 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Limits the incoming connections on which no peer has completed the handshake. An additional one
- * closes the oldest, so that they can neither use up the file descriptors nor lock peers out.
- * Confined to the server's event loop.
+ * Limits the incoming connections on which no peer has completed the handshake. At the limit,
+ * accepting a new connection closes the oldest, so that such connections can neither use up the
+ * file descriptors nor lock peers out. Confined to the server's event loop.
  */
 final class UnknownCallers extends ChannelInboundHandlerAdapter {
 

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param channel the channel that it was sent on
  * @param envelope the receiver's own copy
- * @param queued the sender's link, whose queue counts the envelope; null for an extra duplicate
+ * @param queued the sender's link, in whose send queue the envelope has reserved space; null for
+ *     the extra copy of a duplicated envelope
  */
 record Delivery(Channel channel, Envelope envelope, @Nullable Link queued) {
 

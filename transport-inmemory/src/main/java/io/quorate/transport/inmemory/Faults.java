@@ -41,7 +41,7 @@ final class Faults {
         return duplicate > 0 && random.nextDouble() < duplicate ? 2 : 1;
     }
 
-    /** The delay of the next copy. */
+    /** The delay for the next delivery. Each copy of a duplicated envelope gets its own delay. */
     synchronized long delayNanos() {
         boolean overtaken = reorder > 0 && random.nextDouble() < reorder;
         return delayNanos + (overtaken ? random.nextLong(OVERTAKEN_NANOS) : 0);

@@ -7,9 +7,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The process-wide registry in which in-memory transports find each other, by address; tests cut
- * their links here. The part of an address before the first {@code /} names the network that the
- * cuts belong to.
+ * The process-wide registry in which in-memory transports find each other, by address. Tests also
+ * use it to simulate partitions, by cutting the links between nodes. A cut applies to one named
+ * network: the part of an address before the first {@code /} is the name of its network.
  */
 public final class InMemoryNetwork {
 

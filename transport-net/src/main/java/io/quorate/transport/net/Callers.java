@@ -39,7 +39,10 @@ final class Callers {
         this.isPeer = isPeer;
     }
 
-    /** Counts a new connection of {@code from}; empty if too many non-peers are connected. */
+    /**
+     * Registers a new connection from the node {@code from}, and returns the lane that serializes
+     * its deliveries; empty if too many non-peers are connected.
+     */
     synchronized Optional<InboundLane> enter(NodeId from, Channel channel) {
         if (!callers.containsKey(from)
                 && !isPeer.test(from)

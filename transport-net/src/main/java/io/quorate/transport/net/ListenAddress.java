@@ -27,7 +27,7 @@ public final class ListenAddress {
         String host = settings.bind().isEmpty() ? address.host() : settings.bind();
         try {
             InetAddress found = InetAddress.getByName(host);
-            // The IP address decides, not the name of the host.
+            // Test the resolved IP address for loopback, not the host name.
             if (!found.isLoopbackAddress() && settings.tls().isEmpty() && !settings.insecure()) {
                 throw new ConsensusError.Invalid(
                                 "will not listen at "

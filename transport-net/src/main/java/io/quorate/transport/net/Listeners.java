@@ -96,7 +96,10 @@ final class Listeners {
         }
     }
 
-    /** Stops all deliveries, and waits until the deadline for those in progress. */
+    /**
+     * Stops all deliveries, and waits for the deliveries in progress to finish, at most until the
+     * deadline.
+     */
     void close(long deadlineNanos) {
         groups.values().forEach(Listening::end);
         groups.values().forEach(listening -> listening.awaitEnd(deadlineNanos));

@@ -33,8 +33,9 @@ public interface Network {
         void stop(long deadlineNanos);
 
         /**
-         * Stops all threads, and waits until the deadline for all but the calling one. Called after
-         * {@link #stop}. A listener that blocks may still be running, and must be interrupted.
+         * Stops all threads, and waits for all but the calling thread to exit, at most until the
+         * deadline. Called after {@link #stop}. A listener that blocks may still be running, and
+         * must be interrupted.
          */
         void close(long deadlineNanos);
     }

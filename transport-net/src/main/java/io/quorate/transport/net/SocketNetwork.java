@@ -20,11 +20,12 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A running network over blocking sockets, for any {@link SocketProtocol}. It accepts, dials,
- * reconnects and enforces the timeouts. Each incoming connection has one thread, each outgoing one
- * two.
+ * reconnects and enforces the timeouts. Each incoming connection has one thread, and each outgoing
+ * connection has two.
  *
  * <p>Incoming connections that have not completed the handshake are limited in number and in time.
- * An additional one closes the oldest, so that idle connections cannot lock peers out.
+ * At the limit, accepting a new connection closes the oldest, so that idle connections cannot lock
+ * peers out.
  */
 public final class SocketNetwork implements Network.Running {
 

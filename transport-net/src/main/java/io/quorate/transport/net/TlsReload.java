@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Loads the TLS files of a node, and reloads them when they change. They are checked before they
- * are used: the certificate must name the node, and the key must be that of the certificate. A
- * certificate that replaces another must be valid.
+ * are used: the certificate must name the node, and the key must be that of the certificate. On a
+ * reload, the new certificate must also be within its validity period.
  */
 public final class TlsReload {
 

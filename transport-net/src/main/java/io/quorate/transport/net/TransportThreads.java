@@ -66,7 +66,10 @@ public final class TransportThreads {
         }
     }
 
-    /** Interrupts all threads, and waits until the deadline for all but the calling one to exit. */
+    /**
+     * Interrupts all threads, and waits for all but the calling thread to exit, at most until the
+     * deadline.
+     */
     public void close(long deadlineNanos) {
         pools.forEach(ExecutorService::shutdownNow);
         List<Thread> all = List.copyOf(alive);
