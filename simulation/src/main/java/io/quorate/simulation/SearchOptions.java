@@ -69,7 +69,7 @@ final class SearchOptions {
     }
 
     /**
-     * The given bounds, completed by those of {@code usual}.
+     * The bounds given on the command line; the others are taken from {@code usual}.
      *
      * @throws IllegalArgumentException if one is out of range
      */

@@ -20,8 +20,9 @@ import java.util.Optional;
 record EtcdGrpcApi(EtcdServices services, Http1Service gateway) implements GrpcApi {
 
     /**
-     * Some clients open a stream for each watch, and would wait forever at the usual limit of
-     * calls. Each call still counts in the node's memory for clients.
+     * The limit of concurrent calls on one connection. It is high because some clients open a
+     * stream for each watch, and would wait forever at the usual limit. Each call still counts
+     * against the node's memory budget for clients.
      */
     private static final int CALLS_MAX = 1 << 16;
 

@@ -51,7 +51,8 @@ final class GrpcCall implements Call {
             Metadata headers,
             Executor eventLoops) {
         if (method.sendsManyReplies()) {
-            // The unsent bytes of a ready stream must fit into the memory charged for its call.
+            // gRPC reports a stream as ready while its unsent bytes are below this threshold. Those
+            // bytes must fit into the fixed amount of memory that is charged for each call.
             call.setOnReadyThreshold(BufferLimit.CALL_BYTES);
         }
         GrpcCall started = new GrpcCall(call, headers, eventLoops);
@@ -59,7 +60,7 @@ final class GrpcCall implements Call {
         if (method.takesManyRequests()) {
             return started.new Requests();
         }
-        // Asks for two, so that a client that wrongly sends a second request gets an error.
+        // Request two messages, so that a client that wrongly sends a second request gets an error.
         call.request(2);
         return started.new SingleRequest();
     }
@@ -102,7 +103,10 @@ final class GrpcCall implements Call {
         return true;
     }
 
-    /** A single reply is released when its call ends. */
+    /**
+     * Releases the memory charged for a stream's replies once gRPC reports the stream as ready. The
+     * memory of a call with a single reply is released only when the call ends.
+     */
     private void releaseIfRead() {
         if (!call.getMethodDescriptor().getType().serverSendsOneMessage() && call.isReady()) {
             unread.releaseAll();
@@ -148,7 +152,7 @@ final class GrpcCall implements Call {
         }
     }
 
-    /** Passes the request on once the client has sent all of its call. */
+    /** Holds the single request of a call, and passes it on when the client half-closes. */
     private final class SingleRequest extends Requests {
         private @Nullable Message request;
         private int count;

@@ -76,12 +76,13 @@ final class Assessment {
         QuorumRule rule =
                 reportedRule.or(() -> QuorumRule.find(QuorumRule.MAJORITY, voters)).orElseThrow();
         int leader = leader(informed, nodes);
-        // If the quorum rule is unknown, the existence of a leader proves that there is a quorum.
+        // If the quorum rule is unknown, a leader is taken as proof that there is a quorum.
         if (leader == 0 || (reportedRule.isPresent() && !rule.canDecide(up))) {
             State state = rule.canElect(up) ? State.NO_LEADER : State.NO_QUORUM;
             return new ClusterVerdict(state, 0, nodes, OptionalInt.empty());
         }
-        // This is the rule by which the leader decides whether to refuse writes.
+        // The cluster is read-only if full disks leave too few voters for a quorum. The leader uses
+        // the same rule to decide whether to refuse writes.
         Set<NodeId> storing =
                 new HashSet<>(voters(nodes, node -> node.condition().isUp() && !node.diskFull()));
         State state =

@@ -19,12 +19,12 @@ import java.util.stream.Stream;
 final class NodeAssessment {
 
     /**
-     * How long a member may be silent before it counts as down, if the observer's status has no
-     * such timeout.
+     * How long a member may be silent before it counts as down. This default applies if the node
+     * that observes the member reports no such timeout in its status.
      */
     private static final long DOWN_AFTER_MILLIS = 5_000;
 
-    /** The time that two running members get to connect to each other. */
+    /** How long two running members may be disconnected before their link counts as broken. */
     private static final long LINK_DOWN_MILLIS = 30_000;
 
     private final Replies replies;

@@ -29,7 +29,7 @@ final class Replies {
 
     /**
      * The reply of the leader. If several nodes claim to lead, the one with the highest epoch
-     * counts: the others have not learned of it yet.
+     * counts: the others have not learned of that epoch yet.
      */
     Optional<StatusReply> leading() {
         return newest(running().filter(StatusReply::getLeading));

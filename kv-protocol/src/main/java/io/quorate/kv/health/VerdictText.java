@@ -38,7 +38,8 @@ final class VerdictText {
             case HEALTHY, DEGRADED -> nodes;
             case READ_ONLY -> nodes + ", too many disks are full for writes";
             case NO_LEADER -> nodes + " elect one; clients wait";
-            // The unreachable nodes may have a quorum among themselves.
+            // Speak only of the nodes that were reached: the others may have a quorum among
+            // themselves.
             case NO_QUORUM ->
                     nodes
                             + (up == 0

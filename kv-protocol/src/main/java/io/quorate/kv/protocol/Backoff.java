@@ -60,7 +60,8 @@ public record Backoff(Duration initialDelay, Duration delayMax, boolean jitter, 
 
     /** The delay before the next attempt, after this many (at least 1) have failed. */
     public long delayMillis(int failedAttempts) {
-        // 30 doublings take 1 ms beyond a day, and cannot overflow.
+        // Cap at 30 doublings: they raise even 1 ms above the maximum of a day, and the shift
+        // cannot overflow.
         int doublings = Math.min(failedAttempts - 1, 30);
         long delay = Math.min(delayMax.toMillis(), initialDelay.toMillis() << doublings);
         return jitter ? ThreadLocalRandom.current().nextLong((delay + 1) / 2, delay + 1) : delay;

@@ -29,8 +29,8 @@ public final class BufferLimit {
     public static final Duration STALL = Duration.ofSeconds(15);
 
     /**
-     * Shares are rounded down to whole units, so most small requests do not touch the shared
-     * counter.
+     * Each share adds its bytes to the total rounded down to a multiple of this, so most small
+     * requests do not touch the shared counter.
      */
     private static final long UNIT_BYTES = 4 << 10;
 
@@ -47,7 +47,7 @@ public final class BufferLimit {
     private final AtomicLong total = new AtomicLong();
     private final LongAdder refused = new LongAdder();
 
-    /** The open shares that have ever held a whole unit. */
+    /** The open shares that have ever held at least {@link #UNIT_BYTES}. */
     private final Set<Share> holders = ConcurrentHashMap.newKeySet();
 
     /** Creates a limit of {@code bytesMax} for all shares together. */

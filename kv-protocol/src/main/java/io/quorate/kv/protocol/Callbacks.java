@@ -86,7 +86,7 @@ public final class Callbacks {
 
     /** Starts a worker for the queued tasks, unless one is making progress. */
     public void wake() {
-        // Check the queue before starting a worker, which would remove a task at once.
+        // Look at the queue first, since a newly started worker would remove a task at once.
         boolean several = hasSeveral();
         Worker worker = current.get();
         boolean started = (worker == null || worker.isBlocked()) && replace(worker);
@@ -155,8 +155,9 @@ public final class Callbacks {
         private volatile long taskStartNanos;
 
         /**
-         * The number of tasks since deferred work last ran. A new worker starts with deferred work,
-         * because the previous worker's blocked task may be waiting for it.
+         * The number of tasks since deferred work last ran. It starts at the maximum, so that a new
+         * worker runs deferred work first: the previous worker's blocked task may be waiting for
+         * that work.
          */
         private int consecutiveTasks = CONSECUTIVE_TASKS_MAX;
 

@@ -22,7 +22,10 @@ public record FrontEndLimits(
         Duration requestTimeout,
         Duration idleTimeout) {
 
-    /** The limits of a node with enough memory and files; a smaller one has lower limits. */
+    /**
+     * The limits of a node with enough memory and file descriptors. A node with less of either has
+     * lower limits.
+     */
     public static final FrontEndLimits DEFAULT =
             new FrontEndLimits(
                     10_000,

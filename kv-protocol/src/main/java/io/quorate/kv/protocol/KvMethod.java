@@ -145,8 +145,8 @@ public final class KvMethod<Q extends Message, A extends Message> {
                     DigestsReply.getDefaultInstance());
 
     /**
-     * Cannot be resumed by another call, so a protocol without streams returns only the first
-     * chunk.
+     * Streams a node's state in chunks. The stream cannot be resumed by another call, so a protocol
+     * without streams returns only the first chunk.
      */
     public static final KvMethod<StateRequest, StateReply> STATE =
             new KvMethod<>(

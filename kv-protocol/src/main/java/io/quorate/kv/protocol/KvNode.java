@@ -70,7 +70,7 @@ public interface KvNode {
 
     /**
      * Runs a query on the state that this node has applied, however old that is. It needs no
-     * leader, and sees the changes of all events that listeners have received.
+     * leader, and the state includes every change whose event a listener has already received.
      *
      * @return the program's reply; the stage fails only with a {@link KvFailure}
      */

@@ -27,11 +27,11 @@ public interface KvProtocol extends KvFrontEndProvider {
     KvConnection connect(String endpoint, KvSecurity security);
 
     /**
-     * Like {@link #connect(String, KvSecurity)}, but never throws; meant for endpoints that a node
-     * has named. If the connection cannot be created, its calls fail as {@code UNAVAILABLE} with
-     * the reason, until {@link KvConnection#reconnect} succeeds. If a node refuses a token that was
-     * {@linkplain KvToken#read read from a file}, the connection continues with the one that the
-     * file holds by then.
+     * Like {@link #connect(String, KvSecurity)}, but never throws; meant for endpoints that come
+     * from a node's reply. If the connection cannot be created, its calls fail as {@code
+     * UNAVAILABLE} with the reason, until {@link KvConnection#reconnect} succeeds. If a node
+     * refuses a token that was {@linkplain KvToken#read read from a file}, the connection reads the
+     * file again, and continues with the token that it finds.
      */
     default KvConnection connectionTo(String endpoint, KvSecurity security) {
         return security.tokenAt(endpoint)

@@ -73,7 +73,8 @@ public final class PendingCalls<C extends PendingCall<?>> {
         try {
             eventLoop.execute(task);
         } catch (RejectedExecutionException e) {
-            // The client is closed.
+            // The event loop has stopped because the client is closed, so run the task on this
+            // thread.
             stopped = true;
             task.run();
         }

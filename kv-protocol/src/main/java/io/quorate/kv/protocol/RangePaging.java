@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 final class RangePaging {
 
     /**
-     * Accepts any staleness: a node that has returned one page has the range's version, and needs
-     * no newer one.
+     * Accepts any staleness. A node that has returned one page already has the version at which the
+     * range is read, and later pages need no newer version.
      */
     private static final Freshness ANY =
             Freshness.newBuilder()

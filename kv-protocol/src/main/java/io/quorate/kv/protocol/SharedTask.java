@@ -45,7 +45,8 @@ public final class SharedTask {
     }
 
     private void run() {
-        // Reset first: the task may miss an item that is added while it runs.
+        // Reset the flag before running. The task may miss an item that is added while it runs, so
+        // that item's request must schedule another run.
         requested.set(false);
         task.run();
     }

@@ -47,7 +47,8 @@ final class Clients {
     }
 
     /**
-     * Runs operations 0 to {@code ops}, by the contract of {@link io.quorate.cli.demo.Load#run}.
+     * Runs {@code ops} operations, numbered from 0. The last quarter of them waits for {@code
+     * mayFinish}; see {@link io.quorate.cli.demo.Load#run}.
      */
     static void run(int ops, CountDownLatch mayFinish, Tally tally, Operation operation)
             throws InterruptedException {

@@ -16,9 +16,10 @@ import org.jspecify.annotations.Nullable;
  * The safety properties of Multi-Paxos, across all nodes and all their restarts.
  *
  * <ul>
- *   <li>A slot has one value for a ballot, and one chosen value for ever.
- *   <li>Every higher ballot proposes the value that an accept quorum has on disk in one ballot.
- *   <li>No value counts as chosen that no accept quorum has written in one ballot.
+ *   <li>A slot has at most one value in each ballot, and its chosen value never changes.
+ *   <li>Once an accept quorum has a value on disk in one ballot, every higher ballot proposes that
+ *       value.
+ *   <li>A value counts as chosen only if an accept quorum has written it in one ballot.
  *   <li>A promise that was sent survives a restart.
  *   <li>A leader has promises for its ballot from a prepare quorum.
  * </ul>
@@ -30,7 +31,7 @@ public final class PaxosInvariant implements ClusterInvariant<PaxosMessage> {
     /** What the check remembers about one node, across its restarts. */
     private static final class Seen {
 
-        /** The highest ballot that this node has promised in a message that has left it. */
+        /** The highest ballot that this node has promised in a message that was actually sent. */
         private long bound;
 
         /** The newest ballot for which this node's promise has been added to {@code promises}. */

@@ -185,7 +185,10 @@ public final class SearchedPaxos implements SearchedProtocol<PaxosMessage, Paxos
                 .count();
     }
 
-    /** Checks that every higher ballot has the value that a quorum has accepted in one ballot. */
+    /**
+     * Checks that once a quorum has accepted a value in one ballot, no higher ballot has another
+     * value in that slot.
+     */
     private static void checkLater(Proposal settled, List<PaxosView> recovered) {
         for (PaxosView view : recovered) {
             for (PaxosView.Accepted one : view.slots()) {

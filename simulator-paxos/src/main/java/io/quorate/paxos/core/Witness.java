@@ -60,7 +60,9 @@ final class Witness {
         }
     }
 
-    /** The highest ballot whose promise has left this node, so that others may rely on it. */
+    /**
+     * The highest ballot whose promise this node has actually sent, so that others may rely on it.
+     */
     long bound() {
         return bound;
     }

@@ -19,7 +19,7 @@ import java.util.SplittableRandom;
  * PaxosInvariant}.
  *
  * <p>It also makes rare paths common: half of the reads become quorum reads, a leader sometimes
- * transfers leadership, and after half of its boots a node campaigns without need for a while.
+ * transfers leadership, and after half of its boots a node starts needless elections for a while.
  * Tests extend this class to plant bugs.
  */
 public class WitnessedCore implements ProtocolCore<PaxosMessage> {
@@ -36,8 +36,9 @@ public class WitnessedCore implements ProtocolCore<PaxosMessage> {
     private int campaignTicks;
 
     public WitnessedCore(CoreContext context, PaxosConfig config, Configuration.QuorumRule rule) {
-        // Transfer leadership only if leases are off: a leader must end its lease before a
-        // transfer, and this class cannot do that.
+        // Start needless elections only if leases are off. They are started by faking a leadership
+        // transfer, and this class cannot make the leader end its lease first, as a transfer
+        // requires.
         this(context, config, rule, config.leasePercent() == 0);
     }
 
@@ -60,13 +61,14 @@ public class WitnessedCore implements ProtocolCore<PaxosMessage> {
     }
 
     /**
-     * Whether a message that should wait for the disk leaves at once. Only a planted bug does that.
+     * Whether a message that should wait for a disk sync is sent at once. Only a bug that a test
+     * has planted does that.
      */
     boolean isSentEarly(PaxosMessage message) {
         return false;
     }
 
-    /** The effects to pass to the core: those of the host, seen by the witness. */
+    /** Wraps the host's effects, so that the witness records the core's writes and messages. */
     Effects<PaxosMessage> around(Effects<PaxosMessage> host) {
         return new ForwardingEffects<>(host) {
             @Override

@@ -11,11 +11,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The properties of figure 3 of the paper, between all nodes of a world.
+ * The properties of figure 3 of the Raft paper, checked across all nodes of a world.
  *
  * <ul>
  *   <li>Election Safety: a term has one leader.
- *   <li>Leader Append-Only: a leader never cuts its log.
+ *   <li>Leader Append-Only: a leader never truncates its log.
  *   <li>Log Matching: an entry of one index and term is the same everywhere, and so is the one
  *       before it.
  *   <li>Leader Completeness: a leader has everything that was committed in earlier terms.

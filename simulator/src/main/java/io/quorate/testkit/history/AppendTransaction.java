@@ -95,8 +95,8 @@ final class AppendTransaction {
     }
 
     /**
-     * Checks that the transaction saw its own appends, and otherwise the same list in each read.
-     * Returns the violation, if any.
+     * Checks that each read includes the transaction's own earlier appends, and that its reads of
+     * one list differ only by those appends. Returns the violation, if any.
      */
     Optional<String> inconsistency() {
         Map<Integer, List<Long>> known = new HashMap<>();

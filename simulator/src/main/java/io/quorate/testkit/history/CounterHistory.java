@@ -84,7 +84,8 @@ public final class CounterHistory {
     }
 
     /**
-     * Whether each counter counts every increment once, and later operations never see less.
+     * Checks that each counter counts every increment once, and that no operation sees a lower
+     * value than one that ended before it began.
      *
      * @return empty if so; otherwise the violation, with its counter
      */

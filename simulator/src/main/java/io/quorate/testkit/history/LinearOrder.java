@@ -118,8 +118,8 @@ final class LinearOrder {
     }
 
     /**
-     * Linearizes the operation that begins here next, if possible, and returns the event to
-     * continue with.
+     * Tries to make the operation that starts with {@code begin} the next one in the linear order.
+     * Returns the event at which the search continues.
      */
     private @Nullable Event tryNext(Event begin) {
         RegisterOperation operation = operations.get(begin.index);

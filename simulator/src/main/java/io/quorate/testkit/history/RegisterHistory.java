@@ -19,7 +19,10 @@ public final class RegisterHistory {
     private final List<RegisterOperation> operations = new ArrayList<>();
     private long clock;
 
-    /** Begins a write. It may take effect at any time until it ends, or for ever if it does not. */
+    /**
+     * Begins a write. It may take effect at any time until it ends; if it never ends, at any later
+     * time.
+     */
     public int write(int register, long value) {
         return begin(new RegisterOperation(register, true, value, clock++));
     }

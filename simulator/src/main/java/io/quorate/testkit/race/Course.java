@@ -15,8 +15,8 @@ import java.util.List;
  * @param readsAt the node at which clients read, once a millisecond; the results are then those of
  *     reads instead of commands; 0 for no reads
  * @param loss the share of messages that are lost
- * @param linkNanos by node, from node 1 on: the least time that a message takes to or from it; a
- *     message between two nodes takes the longer of their times, and up to a tenth more
+ * @param linkNanos for each node, from node 1 on, the minimum latency of a message to or from it; a
+ *     message between two nodes takes the higher of their latencies, plus up to 10 %
  * @param syncNanos by node: the time that its disk takes to sync
  * @param happenings events during the run
  */
@@ -53,7 +53,10 @@ public record Course(
         happenings = List.copyOf(happenings);
     }
 
-    /** Links of 1 ms, disks of 1 ms, a command a millisecond for 10 s, and no events. */
+    /**
+     * A scenario with a link latency of 1 ms, a sync time of 1 ms, one command per millisecond for
+     * 10 s, and no events.
+     */
     public static Course of(int nodes) {
         List<Long> millis = new ArrayList<>();
         for (int i = 0; i < nodes; i++) {
@@ -108,7 +111,7 @@ public record Course(
         return with(node, loss, linkNanos, syncNanos, happenings);
     }
 
-    /** The same scenario, with only the first nodes as voters at the beginning. */
+    /** The same scenario, in which only nodes 1 to {@code first} are voters at the beginning. */
     public Course voting(int first) {
         return new Course(
                 nodes,

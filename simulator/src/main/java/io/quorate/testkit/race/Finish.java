@@ -18,12 +18,12 @@ public final class Finish {
         requested++;
     }
 
-    /** A command was decided, or a read served. */
+    /** Records the latency of a decided command or a served read. */
     void done(long nanos) {
         latencies.add(nanos);
     }
 
-    /** All voters were replaced, this long after the request. */
+    /** Records how long a request to replace all voters took to complete. */
     void replaced(long nanos) {
         replacements.add(nanos);
     }

@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A hash over the complete state of a core: all fields of all its objects, except clocks and random
- * numbers. So no part of the state can be left out by mistake.
+ * numbers. The fields are found by reflection, so no part of the state can be left out by mistake.
  *
- * <p>Objects of the project that are neither records nor enums are hashed once; a second reference
- * to one only adds its number.
+ * <p>An instance of a Quorate class that is neither a record nor an enum is hashed once. A further
+ * reference to it adds only a number that identifies the instance.
  */
 final class Fingerprint {
 

@@ -154,7 +154,7 @@ final class LiveNode<M, V> extends QuietEffects<M> implements SearchedNode<M> {
         return records.size() - durable;
     }
 
-    /** The messages that left since the last call. */
+    /** The messages that the node has sent since the last call. */
     List<Sent<M>> takeOutgoing() {
         List<Sent<M>> taken = List.copyOf(outgoing);
         outgoing.clear();

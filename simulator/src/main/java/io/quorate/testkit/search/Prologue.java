@@ -10,7 +10,10 @@ import java.util.List;
  */
 public final class Prologue {
 
-    /** The first number of its commands, so that they differ from those of the search. */
+    /**
+     * The offset of the numbers of the prologue's commands, so that they differ from the commands
+     * that the search proposes.
+     */
     static final int COMMAND_OFFSET = 100;
 
     /** The empty prologue: the search begins with a new cluster. */

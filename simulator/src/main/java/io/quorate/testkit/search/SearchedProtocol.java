@@ -8,12 +8,12 @@ import io.quorate.runtime.ProtocolCore;
 import java.util.List;
 
 /**
- * The rules and events of one protocol for a search. The search itself checks the rules of all
- * protocols: a position is decided once, so is a command, an epoch has one leader, and a core never
- * fails.
+ * The rules and events of one protocol for a search. The search itself checks the rules that all
+ * protocols share: each position is decided once, each command is decided once, an epoch has one
+ * leader, and a core never fails.
  *
- * <p>Rules see nodes as views. To compare different nodes, or the present with the past, they
- * record {@link Facts}.
+ * <p>Rules inspect a node through a view, which is an immutable copy of its state. To compare
+ * different nodes, or the present with the past, they record {@link Facts}.
  *
  * @param <M> its messages
  * @param <V> the view of a node for rules: immutable, with {@code equals}, and without a reference

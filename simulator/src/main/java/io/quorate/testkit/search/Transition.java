@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 final class Transition<V> {
 
     /**
-     * The results of the event that rules check.
+     * The results of the event, in the form in which the rules check them.
      *
-     * @param views the views of the node, one after the other
+     * @param views copies of the node's successive states up to the end of the event, oldest first
      * @param decisions its decisions
      * @param ledEpoch the epoch it leads, 0 if it does not
      */

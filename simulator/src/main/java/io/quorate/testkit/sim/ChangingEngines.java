@@ -104,7 +104,7 @@ final class ChangingEngines implements EngineExtension {
         cluster.nemesis().onEngineEvent(process, event);
     }
 
-    /** A generation must begin with the members that were confirmed last before it. */
+    /** Checks that a generation begins with the last membership that was confirmed before it. */
     private void checkMembers(Generation begun) {
         for (Membership newest : confirmed.headMap(begun.number()).values()) {
             boolean isLast = newest.version() == begun.versions() - 1;
@@ -216,8 +216,8 @@ final class ChangingEngines implements EngineExtension {
     }
 
     /**
-     * Requests that all nodes become members, concurrently with an engine change. The change has
-     * then not checked whether the new members have the new engine.
+     * Requests that all nodes become members, concurrently with an engine change. This tests
+     * members that join without the engine change having checked that they have the new engine.
      */
     private void addAllNodes(SimProcess at, SwitchableEngine engine) {
         Consumer<Membership> onConfirmed = onMembershipRequested(engine);

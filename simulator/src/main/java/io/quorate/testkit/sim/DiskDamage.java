@@ -19,17 +19,17 @@ import java.util.function.Predicate;
 /**
  * Damages the disks of nodes that repair them, and checks the outcome of each repair.
  *
- * <p>Some damage cannot be repaired: that to both copies of a file, to the end of a log after a
- * crash, or to every copy of a command. The node must then refuse to start. So that the run can
- * continue, it gets its undamaged disk back, which is safe because it has not run since. A node
- * that refuses any other damage breaks a rule.
+ * <p>Damage cannot be repaired if it hits both copies of a file, the end of a log after a crash, or
+ * every copy of a command. The node must then refuse to start. So that the run can continue, the
+ * node gets its undamaged disk back, which is safe because it has not run since the damage. A node
+ * that refuses to start after any other damage fails the simulation.
  */
 final class DiskDamage implements RepairExtension {
 
     private static final long REPAIR_TIMEOUT_NANOS = 3_000_000_000L;
 
     /**
-     * A disk before its damage.
+     * A copy of a node's disk and state, taken before they were damaged.
      *
      * @param isRepairable whether the node can determine everything that it has lost
      * @param epoch the newest epoch that is certainly on the disk
@@ -331,7 +331,10 @@ final class DiskDamage implements RepairExtension {
         }
     }
 
-    /** A peer can help if it runs the same generation, and leads or has applied the position. */
+    /**
+     * Whether a peer can supply the awaited position. The peer must hold the logs of the same
+     * engine generations as the node, and must lead or have applied the position.
+     */
     private boolean canPeerServe(SimNode node, long awaited) {
         for (SimNode peer : cluster.nodes()) {
             ConsensusEngine engine = peer.engine();

@@ -19,8 +19,8 @@ interface EngineExtension {
             SimProcess process, EngineContext context, SimLanes lanes, SimRandom random);
 
     /**
-     * Whether engines change. Cores are then not observed, and the oracle learns decisions from the
-     * state machines.
+     * Whether the engine is changed while the group runs. If so, the simulator does not observe the
+     * protocol cores, and the {@link Oracle} learns decisions from the state machines.
      */
     boolean isChanging();
 
@@ -31,13 +31,17 @@ interface EngineExtension {
     default void onStopped(NodeId node) {}
 
     /**
-     * Called before a membership change is requested; the result receives the confirmed members.
+     * Called before a membership change is requested. Returns the callback that receives the new
+     * membership once the change is confirmed.
      */
     default Consumer<Membership> onMembershipRequested(ConsensusEngine engine) {
         return confirmed -> {};
     }
 
-    /** The log format of the engine with this name, given that of the world's first engine. */
+    /**
+     * The log format of the named engine. {@code first} is the format of the engine that the world
+     * began with.
+     */
     default Optional<LogFormat> logFormat(String engine, LogFormat first) {
         return Optional.of(first);
     }

@@ -205,7 +205,8 @@ final class ObservedCore<M> implements ProtocolCore<M> {
     }
 
     /**
-     * Runs whenever the host reads the status, and in each step in which the core reports an event.
+     * Checks the core's status. Runs whenever the host reads the status, and in each step in which
+     * the core reports an event.
      */
     private void checkStatus(CoreStatus status) {
         if (status.leading()) {

@@ -6,8 +6,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Observes all nodes and all clients, and checks the rules between them. The cost of a check does
- * not depend on the length of the history.
+ * Observes all nodes and all clients, and checks the invariants that span them. The cost of a check
+ * does not depend on the length of the history.
  *
  * <p>Invariant: the first node that decides a position writes the canonical history; all others are
  * compared with it.
@@ -210,7 +210,7 @@ final class Oracle {
         }
     }
 
-    /** Whether a state machine at this position contains every command. */
+    /** Whether this state includes every command that has been decided so far. */
     boolean isComplete(MachineState state) {
         return state.position() >= lastCommand();
     }

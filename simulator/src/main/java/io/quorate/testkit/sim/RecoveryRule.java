@@ -3,8 +3,8 @@ package io.quorate.testkit.sim;
 import java.time.Duration;
 
 /**
- * A rule of liveness: a situation that a world is put into after its faults, and the time in which
- * it must recover. See {@link Simulation#recovering}.
+ * A liveness check: a situation that the simulated cluster is put into after the faults have
+ * stopped, and the time within which it must recover. See {@link Simulation#recovering}.
  */
 public sealed interface RecoveryRule {
 
@@ -21,8 +21,9 @@ public sealed interface RecoveryRule {
             implements RecoveryRule {}
 
     /**
-     * A follower misses so much that it needs a snapshot, and each install takes long. It must
-     * catch up while clients keep writing, which leaves it no time for a second install.
+     * A follower misses so many commands that it needs a snapshot, and installing a snapshot is
+     * slow. It must catch up while clients keep writing, which leaves it no time for a second
+     * install.
      *
      * @param install how long the install of a snapshot takes
      * @param writesPerSecond the load throughout

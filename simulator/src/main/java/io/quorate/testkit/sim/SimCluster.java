@@ -28,7 +28,7 @@ final class SimCluster {
 
     static final ClusterId NAME = new ClusterId("sim");
 
-    /** The name under which storages know the simulated engine. It has no settings. */
+    /** The provider that identifies the simulated engine to the storage. It has no settings. */
     static final Provider PROVIDER =
             new Provider() {
                 @Override

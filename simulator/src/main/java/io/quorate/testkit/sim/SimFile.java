@@ -54,7 +54,7 @@ final class SimFile {
         return size;
     }
 
-    /** A file with these bytes, all durable. */
+    /** Returns a copy of this file in which all bytes are durable. */
     SimFile copy() {
         SimFile copy = new SimFile();
         copy.data = data.clone();
@@ -109,7 +109,7 @@ final class SimFile {
         }
     }
 
-    /** Keeps the bytes that survive a crash. They are durable from now on. */
+    /** Simulates a crash: keeps only the bytes that survive it, which are durable from now on. */
     void crash(CrashMode mode, SimRandom random, SimStats stats) {
         if (changes.isEmpty()) {
             return;

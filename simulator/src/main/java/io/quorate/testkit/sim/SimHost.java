@@ -33,7 +33,10 @@ public final class SimHost {
         return process.id();
     }
 
-    /** The transport that the engine uses too. Listen on a group other than 0. */
+    /**
+     * The process's transport, which is shared with the engine. The engine uses group 0, so listen
+     * on another group.
+     */
     public Transport transport() {
         return process.transport();
     }
@@ -48,7 +51,10 @@ public final class SimHost {
         return lanes.nanoTime();
     }
 
-    /** Lanes for code that runs in the process next to the engine. They stop with the process. */
+    /**
+     * The serial executors (lanes) for code that runs in the process next to the engine. They stop
+     * with the process.
+     */
     public Lanes lanes() {
         return lanes;
     }
@@ -72,7 +78,10 @@ public final class SimHost {
                 random("context").nextLong());
     }
 
-    /** More lanes, as many as a node with many groups needs. They stop with the process. */
+    /**
+     * A source of further serial executors (lanes), for a node that runs many groups. They stop
+     * with the process.
+     */
     public LaneSource laneSource() {
         return new LaneSource() {
             @Override
@@ -99,7 +108,7 @@ public final class SimHost {
         return new SimLanes(process, cluster.world(), random("more lanes").split(lanesCreated++));
     }
 
-    /** A directory of its own on the node's disk. It has all faults of that disk. */
+    /** A separate directory on the node's disk. All faults of that disk affect it too. */
     public Disk folder() {
         return new DiskFolder(process.node().disk());
     }
@@ -116,7 +125,10 @@ public final class SimHost {
         }
     }
 
-    /** A new lane whose tasks take as long as a sync, for a log in the {@link #folder}. */
+    /**
+     * A new serial executor whose tasks take as long as a disk sync, for a log in the {@link
+     * #folder}.
+     */
     public Executor newDiskLane() {
         return newLanes()::disk;
     }
@@ -152,8 +164,8 @@ public final class SimHost {
     }
 
     /**
-     * Ends the process after the running task, as an engine's failure does. That breaks a rule
-     * unless a fault of the disk explains the error.
+     * Ends the process after the running task, as an engine's failure does. The simulation fails
+     * unless a disk fault explains the error.
      */
     public void stopFor(ConsensusError error) {
         cluster.world().timeline.after(1, () -> process.ended(error));
@@ -179,12 +191,12 @@ public final class SimHost {
         return process.random().split(name);
     }
 
-    /** Ends the world with a broken rule. */
+    /** Fails the simulated run, and reports {@code rule} as the rule that was broken. */
     public void fail(String rule) {
         cluster.world().fail(rule);
     }
 
-    /** The true time since the world began. */
+    /** The virtual time since the world began, unaffected by the drift of this node's clock. */
     public long worldMillis() {
         return TimeUnit.NANOSECONDS.toMillis(cluster.world().timeline.now());
     }

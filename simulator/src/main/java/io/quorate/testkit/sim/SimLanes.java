@@ -45,7 +45,8 @@ final class SimLanes implements Lanes {
 
     @Override
     public void apply(Runnable task) {
-        // The only task that the background lane gives the state machine is an install.
+        // A task that comes from the background lane is always a snapshot install, so it takes the
+        // extra time of an install.
         apply.submit(task, background.running ? process.node().installNanos() : 0);
     }
 

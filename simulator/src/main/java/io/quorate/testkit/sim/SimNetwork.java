@@ -117,8 +117,8 @@ final class SimNetwork {
     }
 
     /**
-     * Sends a node the messages for its earlier repairs once more. They are too rare for the usual
-     * replays to hit a later repair.
+     * Replays to a node the messages of its earlier repairs. Repair messages are so rare that the
+     * usual random replays would not deliver one during a later repair.
      */
     void replayRepairMessages(int to) {
         if (world.swarm.has(Fault.REPLAY) && !faultsStopped) {

@@ -164,8 +164,9 @@ final class SimNode implements SimNetwork.Receiver {
 
     /**
      * Replaces the disk by an empty one if {@code wipes}, and otherwise by an earlier copy of it.
-     * If no copy exists yet, this call only makes one. The disk is replaced only if all peers know
-     * the node's latest boot, since they could not detect the loss otherwise.
+     * If a copy is needed and none exists yet, this call only makes the copy. The disk is replaced
+     * only if all peers know the node's latest boot, since they could not detect the loss
+     * otherwise.
      */
     void replaceDisk(boolean wipes) {
         SimDisk.Image copy = wipes ? SimDisk.Image.EMPTY : image;

@@ -13,7 +13,8 @@ import java.util.function.Consumer;
  * @param nodesMax the largest number of nodes in a cluster
  * @param faults the faults that may occur
  * @param turmoil the length of the phase in which faults occur
- * @param convergence how long the cluster may then take to answer and agree
+ * @param convergence how long the cluster may take, after the faults stop, until all pending
+ *     operations have completed and all nodes agree
  * @param tick the time between two ticks of a core
  * @param operationsPerSecond roughly how many operations clients try
  * @param segmentBytes the size of a segment of the write-ahead log

@@ -11,16 +11,20 @@ import java.util.Optional;
  */
 public interface SimServer extends SimApplication {
 
-    /** Creates the code of one process, before its engine exists. */
+    /**
+     * Creates the application's instance for a booting process, before the process has an engine.
+     */
     Instance boot(SimHost host);
 
     /**
-     * What the servers have yet to achieve; empty if nothing. The world fails unless this becomes
-     * empty within the time of convergence after the faults stop.
+     * Describes what the servers have yet to achieve; empty if nothing is left. The simulated run
+     * fails unless this becomes empty within {@link SimOptions#convergence} after the faults stop.
      */
     Optional<String> pendingGoal();
 
-    /** The code of one process. An exception that it throws fails the world. */
+    /**
+     * The application's code in one process. An exception that it throws fails the simulated run.
+     */
     interface Instance {
 
         /** An empty state machine in memory. The simulator restores the node's durable state. */
@@ -30,8 +34,8 @@ public interface SimServer extends SimApplication {
         void start(ConsensusEngine engine);
 
         /**
-         * Whether all peers would notice that the node has lost its {@link SimHost#folder}. Only
-         * then is its disk replaced.
+         * Whether all peers would notice that the node has lost its {@link SimHost#folder}. The
+         * simulator replaces the node's disk only if this is true.
          */
         default boolean isKnownToAll() {
             return true;

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs clusters of one protocol in simulated worlds: the real host and the real write-ahead log,
- * with a simulated network, disks and clocks. A world depends on its seed alone.
+ * with a simulated network, disks and clocks. A world is one simulated run, which its seed
+ * determines completely.
  *
  * <p>Immutable. A world runs in one thread.
  *
@@ -96,13 +97,13 @@ public final class Simulation<M> {
                 options, cores, codec, invariants, changes, applications, null, rules);
     }
 
-    /** Returns this simulation with worlds that end with a check of this rule of liveness. */
+    /** Returns this simulation with the given liveness check at the end of each world. */
     public Simulation<M> recovering(RecoveryRule rule) {
         return new Simulation<>(
                 options, cores, codec, invariants, changes, applications, format, List.of(rule));
     }
 
-    /** The same protocol in worlds of other options. */
+    /** Returns this simulation with other options. */
     public Simulation<M> withOptions(SimOptions others) {
         return new Simulation<>(
                 others, cores, codec, invariants, changes, applications, format, rules);
@@ -121,7 +122,10 @@ public final class Simulation<M> {
                 rules);
     }
 
-    /** Creates the real host on simulated lanes, around a core that {@code wrapper} may wrap. */
+    /**
+     * Creates the real engine host on simulated executors. It runs the protocol's core after
+     * passing it through {@code wrapper}.
+     */
     ConsensusEngine engine(
             String name,
             UnaryOperator<ProtocolCore<M>> wrapper,

@@ -15,7 +15,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Executions {
 
-    /** The request number of commands that were proposed, not submitted. */
+    /**
+     * The request number of commands that came through {@code propose} instead of {@code submit}.
+     */
     static final int PROPOSED = 0;
 
     /**

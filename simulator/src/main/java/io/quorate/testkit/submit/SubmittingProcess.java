@@ -113,7 +113,11 @@ final class SubmittingProcess implements SimServer.Instance {
                         });
     }
 
-    /** Whether submit cannot work: a group with history needs every member for its first one. */
+    /**
+     * Whether no submit can succeed, because a node is down for good and none has succeeded yet. In
+     * a group that has already applied proposed commands, the first submit needs every member to be
+     * up.
+     */
     private boolean isExcused() {
         return host.isAnyNodeLost() && requests.acknowledged() == 0;
     }

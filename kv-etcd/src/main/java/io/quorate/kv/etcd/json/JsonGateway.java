@@ -64,7 +64,8 @@ public final class JsonGateway implements Http1Service {
         } else if (!request.method().equals(HttpMethod.POST)) {
             exchange.respond(Responses.methodNotAllowed());
         } else if (isFromWebPage(request)) {
-            // Otherwise, any web page could write to a node that its visitor's browser can reach.
+            // Refuse calls from web pages. Otherwise, any page could write to a node that its
+            // visitor's browser can reach.
             exchange.respond(
                     Responses.error(
                             new EtcdException(
@@ -78,7 +79,8 @@ public final class JsonGateway implements Http1Service {
     }
 
     /**
-     * Browsers send {@code Origin} with each POST, but {@code Sec-Fetch-Site} only to secure URLs.
+     * Whether a browser sent the request for a web page. Browsers send {@code Origin} with each
+     * POST, but {@code Sec-Fetch-Site} only to secure URLs.
      */
     private static boolean isFromWebPage(HttpRequest request) {
         return request.headers().contains(HttpHeaderNames.ORIGIN)

@@ -25,7 +25,7 @@ final class Pages {
     FullHttpResponse get(QueryStringDecoder uri) {
         return switch (uri.rawPath()) {
             case "/version" -> version();
-            // With this parameter, a probe asks only whether the node is alive.
+            // With the parameter "serializable", a probe asks only whether the node is alive.
             case "/health" -> health(uri.rawQuery().contains("serializable=true"));
             case "/livez" -> probe(true);
             case "/readyz" -> probe(false);

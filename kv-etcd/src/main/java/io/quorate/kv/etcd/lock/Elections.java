@@ -29,7 +29,10 @@ public final class Elections {
         this.store = store;
     }
 
-    /** Completes when the caller has become the leader. Cancelling the future leaves the queue. */
+    /**
+     * Completes when the caller has become the leader. Cancelling the future removes the caller
+     * from the queue of candidates.
+     */
     public CompletableFuture<CampaignResponse> campaign(CampaignRequest request) {
         ByteString name = request.getName();
         return new Contender<>(
@@ -58,8 +61,8 @@ public final class Elections {
         }
         LeaderKey leader = request.getLeader();
         if (leader.getRev() == 0) {
-            // A missing key has the create revision 0, so the comparison would pass and the put
-            // would create the key.
+            // Refuse revision 0. A missing key has the create revision 0, so the comparison below
+            // would pass and the put would create the key.
             return CompletableFuture.failedFuture(notLeader());
         }
         TxnRequest update =

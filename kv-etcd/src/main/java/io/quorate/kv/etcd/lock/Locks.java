@@ -20,7 +20,10 @@ public final class Locks {
         this.store = store;
     }
 
-    /** Completes when the caller holds the lock. Cancelling the future leaves the queue. */
+    /**
+     * Completes when the caller holds the lock. Cancelling the future removes the caller from the
+     * queue of waiters.
+     */
     public CompletableFuture<LockResponse> lock(LockRequest request) {
         return new Contender<>(
                         store, new KeyQueue(request.getName()), ByteString.EMPTY, Locks::held)

@@ -83,8 +83,8 @@ final class Migration {
                     "the source has changed during the copy: its revisions %d to %d are not copied"
                             .formatted(revision + 1, newest));
         }
-        // Starts above the source's newest revision, so that no revision that a client has seen is
-        // used again.
+        // The store starts above the source's newest revision, so that it never reuses a revision
+        // that a client has seen.
         return Optional.of(result(copy, revision, newest, store.finish(newest)));
     }
 

@@ -26,8 +26,8 @@ final class Allowance {
     }
 
     /**
-     * The allowance of a call through the log. It is small, since all other commands wait for the
-     * call, and the client's session stores its reply.
+     * The allowance of a call that goes through the replicated log. It is small, since all other
+     * commands wait for the call, and since the reply is stored in the client's session.
      */
     static Allowance ofCall(int scale) {
         return new Allowance(scale, 4 * scale, 256 * scale, 1_024 * scale);
@@ -38,8 +38,8 @@ final class Allowance {
     }
 
     /**
-     * The most rows that a read scans only to count them. The front end counts the remaining keys,
-     * and caches that count.
+     * The most rows that a read scans only to count them. Any keys beyond these are counted with
+     * separate queries by the front end, which caches the counts.
      */
     int countedRowsMax() {
         return scale / 8;

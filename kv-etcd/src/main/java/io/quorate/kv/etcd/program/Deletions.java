@@ -62,7 +62,10 @@ final class Deletions {
         return head.deletion.isEmpty();
     }
 
-    /** Deletes a whole span in this run. The revision stays open for further changes. */
+    /**
+     * Deletes a whole span in this run, and leaves the revision unfinished, so that further changes
+     * can be added to it.
+     */
     void deleteAtOnce(KeySpan span) {
         Optional<Head.Deletion> rest = Optional.of(new Head.Deletion(span, 0));
         while (rest.isPresent()) {

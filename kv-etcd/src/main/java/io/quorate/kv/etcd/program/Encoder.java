@@ -52,7 +52,7 @@ final class Encoder {
         return number(flag ? 1 : 0);
     }
 
-    // The order of the constants is part of the format, and a test pins it.
+    // The ordinals of the constants are part of the format; a test checks that they do not change.
     @SuppressWarnings("EnumOrdinal")
     Encoder choice(Enum<?> choice) {
         return number(choice.ordinal());

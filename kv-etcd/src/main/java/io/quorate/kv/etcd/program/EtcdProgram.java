@@ -18,7 +18,7 @@ public final class EtcdProgram implements KvProgram {
     /** The first argument of a query. */
     public static final Bytes READ = Bytes.utf8("read");
 
-    /** The first argument of a call through the log. */
+    /** The first argument of a call that may write, and so goes through the replicated log. */
     public static final Bytes WRITE = Bytes.utf8("write");
 
     private static final int SCALE = 1_024;

@@ -34,7 +34,10 @@ final class Head {
 
     long compacted;
 
-    /** How far the sweep has advanced. The history is complete for reads at this place or later. */
+    /**
+     * How far the {@link Sweeper} has deleted compacted history. The history is complete for reads
+     * at this place or later.
+     */
     Place swept = Place.startOf(0);
 
     /** The revision up to which the sweep may currently delete obsolete rows. */
@@ -46,8 +49,8 @@ final class Head {
     long nextLimitMillis = Keyspace.NEVER;
 
     /**
-     * A lower bound for the first row of the deadline index, together with {@code
-     * firstDeadlineLease}.
+     * Together with {@code firstDeadlineLease}, the position at which scans of the index of lease
+     * deadlines start. The index has no entry before this position.
      */
     long firstDeadlineMillis = Keyspace.NEVER;
 
@@ -59,7 +62,7 @@ final class Head {
     /** The end of the grace period after an outage, during which leases are extended. */
     long graceEndMillis;
 
-    /** The time of the wake-up that the program has requested. */
+    /** The time at which the program has asked for {@link EtcdProgram#wake} to run. */
     long wakeMillis = Keyspace.NEVER;
 
     /** The token of the import in progress; 0 for none. */
@@ -83,7 +86,7 @@ final class Head {
         return new Place(revision + 1, openEvents);
     }
 
-    /** Makes the open revision visible, if it has events. */
+    /** Finishes the revision that is being written, if it has events, so that readers see it. */
     void closeRevision() {
         if (openEvents > 0) {
             revision++;

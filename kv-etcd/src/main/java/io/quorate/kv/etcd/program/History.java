@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 
 /**
- * The multi-version key store. It can read the keys at any {@link Place} that the sweep has not
- * passed, from three tables.
+ * The multi-version key store. It can read the keys at any {@link Place} whose history the {@link
+ * Sweeper} has not deleted yet. It uses three tables.
  *
  * <ul>
  *   <li>{@code events} has each change by its place, together with the row that the change
@@ -49,7 +49,7 @@ final class History {
         this.past = context.plainTable("past");
     }
 
-    /** The newest row of a key, including the changes of the open revision. */
+    /** The newest row of a key, including the changes of the revision that is being written. */
     Optional<KeyRow> latest(Bytes key) {
         return keys.get(key).map(KeyRow::decode).filter(row -> !row.isDeletion());
     }
@@ -124,7 +124,7 @@ final class History {
                 (key, row) -> visitor.test(Place.ofRowKey(key), EventRow.decode(row)));
     }
 
-    /** Adds a put to the open revision. */
+    /** Adds a put to the revision that is being written. */
     void put(Bytes key, Bytes value, long lease, Optional<KeyRow> previous) {
         long revision = head.next().revision();
         long created = previous.map(KeyRow::createRevision).orElse(revision);
@@ -132,7 +132,7 @@ final class History {
         add(new Entry(key, created, revision, version, lease, value), previous);
     }
 
-    /** Adds a deletion to the open revision. */
+    /** Adds a deletion to the revision that is being written. */
     void delete(Bytes key, KeyRow previous) {
         add(new Entry(key, 0, head.next().revision(), 0, 0, Bytes.EMPTY), Optional.of(previous));
     }

@@ -99,8 +99,8 @@ final class Imports {
         if (history.latest(key).isPresent()) {
             throw invalid("the key '" + key.toUtf8() + "' is given twice");
         }
-        // If the key's lease was not imported, it has ended at the source. It gets the shortest TTL
-        // here.
+        // If the key's lease was not imported, the lease has ended at the source. Create it with
+        // the shortest TTL, so that the key expires soon.
         addLease(entry.lease(), 0, 0);
         history.add(entry, Optional.empty());
         table.move(key, 0, entry.lease());

@@ -10,9 +10,10 @@ import java.util.List;
  * Grants, renews and expires leases, using the replicated clock.
  *
  * <p>That clock also advances during an outage, when no client can renew. So after an outage, each
- * lease gets a grace period of at most its TTL. An outage is detected by a late wake-up; while a
- * deadline is near, wake-ups are frequent, so that no outage is missed. The grace period is
- * proportional to the delay, so that repeated short stalls do not keep a dead client's lease alive.
+ * lease gets a grace period of at most its TTL. An outage is detected when the program's timer
+ * ({@link EtcdProgram#wake}, a "wake-up") fires late. While a deadline is near, wake-ups are
+ * frequent, so that no outage is missed. The grace period is proportional to the wake-up's delay,
+ * so that repeated short stalls do not keep a dead client's lease alive.
  */
 final class Leases {
 
@@ -32,20 +33,20 @@ final class Leases {
     private static final long NEAR_MILLIS = 14_000;
 
     /**
-     * A wake-up that is later than this counts as an outage. So an undetected outage lasts at most
-     * this long plus {@link #HEARTBEAT_MILLIS}, which even the shortest lease survives if it is
-     * renewed after a third of its TTL.
+     * A wake-up that is delayed by more than this counts as an outage. So an undetected outage
+     * lasts at most this long plus {@link #HEARTBEAT_MILLIS}. Even the shortest lease survives such
+     * an outage if its client renews it after a third of its TTL.
      */
     private static final long LATE_MILLIS = 800;
 
     private static final long HEARTBEAT_MILLIS = 400;
 
-    /** Deadlines within this time share a wake-up. */
+    /** Deadlines are rounded up to a multiple of this, so that close ones share a wake-up. */
     private static final long PRECISION_MILLIS = 100;
 
     /**
-     * How far ahead the search for the next deadline scans. The limit keeps it from skipping over
-     * many deleted entries.
+     * How far ahead the search for the next deadline scans the index. Without this limit, a scan
+     * might have to step over many deleted entries.
      */
     private static final long HORIZON_MILLIS = 60_000;
 

@@ -18,7 +18,9 @@ public sealed interface Result {
         IMPORTING,
         NOT_EMPTY,
         IMPORT_REPLACED,
-        /** The state that was queried has not reached the place of the request yet. */
+        /**
+         * The queried node has not yet applied the history up to the {@link Place} in the request.
+         */
         BEHIND
     }
 

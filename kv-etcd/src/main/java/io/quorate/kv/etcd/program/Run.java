@@ -7,7 +7,7 @@ import io.quorate.kv.program.ProgramContext;
 import java.util.ArrayList;
 import java.util.List;
 
-/** One run of the program: a batch of requests, or a wake-up. */
+/** One execution of the program: for a batch of requests, or for a wake-up by its timer. */
 final class Run {
 
     private final ProgramContext context;

@@ -5,8 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Compacts the history. A compaction only records its revision; wake-ups then delete the obsolete
- * rows in bounded steps, each of which begins where the last one has ended.
+ * Compacts the history. A compaction only records its revision. The program's timer ({@link
+ * EtcdProgram#wake}) then deletes the obsolete rows in bounded steps, each of which begins where
+ * the last one has ended. This deletion is called the sweep.
  */
 final class Sweeper {
 
@@ -72,8 +73,8 @@ final class Sweeper {
             head.swept = place;
             return false;
         }
-        // Sweeping an event changes up to four rows. Its value is only read, so it is charged at a
-        // lower rate.
+        // Charge for the up to four rows that sweeping an event changes. The event's value is only
+        // read, so only an eighth of its size is charged.
         allowance.chargeRow();
         allowance.chargeChange(
                 event.entry().key(),

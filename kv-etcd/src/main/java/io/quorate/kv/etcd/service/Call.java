@@ -33,8 +33,9 @@ public interface Call {
     void fail(EtcdException error);
 
     /**
-     * Adds a call's token to the caller of its connection. Clients send it in one of two headers,
-     * with or without a scheme.
+     * Returns the connection's caller with the token of one call, if the call has a token. Clients
+     * send it in the token header or the authorization header, with or without the prefix {@code
+     * Bearer}.
      */
     static KvCaller withToken(
             KvCaller peer, @Nullable String token, @Nullable String authorization) {

@@ -59,7 +59,7 @@ abstract class LongCall implements CallListener {
 
     final void reply(Message reply) {
         if (isAllowed() && !trySend(reply)) {
-            // With this code, clients resume after the last reply that they have received.
+            // After UNAVAILABLE, clients resume from the last reply that they have received.
             fail(
                     EtcdException.ofServer(
                             EtcdException.Code.UNAVAILABLE, "too many replies wait to be read"));

@@ -115,7 +115,7 @@ final class MethodTable {
                             }));
         }
 
-        // Each request was parsed with the prototype.
+        // The cast is safe: each request was parsed as the method's request type.
         @SuppressWarnings("unchecked")
         private Q cast(Message request) {
             return (Q) request;

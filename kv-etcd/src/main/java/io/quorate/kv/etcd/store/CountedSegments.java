@@ -16,8 +16,9 @@ import java.util.Optional;
 final class CountedSegments {
 
     /**
-     * Short segments save little work, so their number may exceed that of the long segments by at
-     * most this.
+     * Limits the number of short segments (ranges that were counted as a single segment), since
+     * caching them saves little work. There may be at most this many more short segments than long
+     * ones.
      */
     private static final int SPARE_SEGMENTS = 64;
 
@@ -101,7 +102,7 @@ final class CountedSegments {
     void add(Bytes first, List<Result.Segment> counted) {
         int index = floor(first);
         boolean isInside = contains(index, first);
-        // A segment is replaced only once it has grown to several times its size.
+        // Replace a cached segment only once it has grown enough to split into three or more.
         if (isInside ? counted.size() < 3 : spare + counted.size() < 2) {
             return;
         }

@@ -14,8 +14,8 @@ public final class Failures {
     private Failures() {}
 
     /**
-     * Wraps the last action of a future. It reports whatever the action throws, and an {@link
-     * Error} with which the future has failed.
+     * Wraps the final callback of a future. The wrapper reports whatever the callback throws, and
+     * also reports the future's own failure if that is an {@link Error}.
      */
     public static <T> BiConsumer<T, @Nullable Throwable> reporting(
             BiConsumer<T, @Nullable Throwable> action) {

@@ -24,8 +24,8 @@ import java.util.function.Supplier;
 final class KvCalls {
 
     /**
-     * The most attempts at a long read. An attempt fails if its revision is compacted and swept
-     * before the last part is read.
+     * The most attempts at a read that takes several parts. An attempt fails if compaction deletes
+     * its revision before the last part is read.
      */
     private static final int READ_ATTEMPTS = 3;
 
@@ -58,8 +58,8 @@ final class KvCalls {
     }
 
     /**
-     * Runs a read, and restarts it if its revision is swept meanwhile. If the client has named that
-     * revision, the restart is refused as compacted.
+     * Runs a read, and restarts it if compaction deletes its revision before the last part is read.
+     * If the client asked for that specific revision, the restarted read is refused as compacted.
      */
     private <R> CompletableFuture<R> read(
             Supplier<CompletableFuture<Result>> first,
@@ -78,8 +78,8 @@ final class KvCalls {
     }
 
     /**
-     * Whether a later part of a read has failed because its revision was swept. Nothing else gives
-     * such a part the code OUT_OF_RANGE.
+     * Whether a later part of a read has failed because compaction has deleted its revision. That
+     * is the only reason for such a part to fail with OUT_OF_RANGE.
      */
     private static boolean isOvertaken(Throwable failureOfLaterPart) {
         return EtcdException.of(failureOfLaterPart).code() == EtcdException.Code.OUT_OF_RANGE;

@@ -34,8 +34,8 @@ final class LongReads {
     }
 
     /**
-     * Opens a share of the clients' memory for a reply that is being built. Eviction does nothing,
-     * since the read ends by itself.
+     * Opens a share of the node's memory budget for clients, for a reply that is being built. Its
+     * eviction callback does nothing, since the read ends without waiting for the client.
      */
     BufferLimit.Share openShare() {
         return buffers.open(() -> {});

@@ -107,7 +107,8 @@ final class ReplicatedStore implements EtcdStore {
     @Override
     public void warmUp() {
         if (isWarm.compareAndSet(false, true)) {
-            // Not a write of the program, which would rule out a downgrade.
+            // Only open the session. A warm-up write would run the etcd program through the log,
+            // after which the cluster could not be downgraded to a release without that program.
             routes.prepareWrites();
             range(RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("warm-up")).build());
         }

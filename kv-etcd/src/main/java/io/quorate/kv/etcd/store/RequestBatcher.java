@@ -30,8 +30,8 @@ import org.slf4j.LoggerFactory;
  * Sends the requests of many clients in one call of the program, in the order of their arrival. Any
  * thread may submit; results complete on the loop.
  *
- * <p>A request counts in the node's memory for clients until its result is complete, since it stays
- * in the queue if its client gives up.
+ * <p>A request counts against the node's memory budget for clients until its result is complete,
+ * since it stays in the queue even if its client cancels the call.
  */
 final class RequestBatcher {
 
@@ -87,7 +87,10 @@ final class RequestBatcher {
     private final Deque<Job> waiting = new ArrayDeque<>();
     private List<Job> inFlight = List.of();
 
-    /** The number of waiting jobs once each client of the last batch has sent another request. */
+    /**
+     * How many jobs will be waiting once each client of the last batch has sent another request.
+     * The next batch is delayed briefly until this many have arrived.
+     */
     private int expected;
 
     RequestBatcher(CallLoop loop, int bytesMax, BufferLimit buffers, Destination destination) {
@@ -137,7 +140,10 @@ final class RequestBatcher {
         }
     }
 
-    /** Takes the arrivals, and lets the next one wake the loop. */
+    /**
+     * Moves newly submitted jobs to {@link #waiting}, and clears {@link #isAwake}, so that the next
+     * submitted job wakes the loop.
+     */
     private void listen() {
         isAwake.set(false);
         takeArrivals();
@@ -220,8 +226,8 @@ final class RequestBatcher {
         if (why.getCode().startsWith(KvErrorCode.INVALID)
                 && !why.getOutcomeUnknown()
                 && batch.size() > 1) {
-            // The call exceeded a limit and changed nothing. Retrying each job alone finds the
-            // cause.
+            // The batch exceeded a limit and changed nothing. Retry each job in a batch of its own,
+            // so that only a job that exceeds the limit by itself fails.
             batch.forEach(job -> job.goesAlone = true);
             sendAgain(batch);
             return;
@@ -230,7 +236,7 @@ final class RequestBatcher {
         EtcdException error = Errors.of(why);
         batch.forEach(job -> job.fail(error));
         if (ProgramCalls.isOutage(why)) {
-            // The queued jobs would otherwise wait for another full timeout.
+            // Fail the queued jobs too, or they would wait for another full timeout.
             failWaiting(error);
         }
     }
@@ -241,7 +247,7 @@ final class RequestBatcher {
         }
     }
 
-    /** Fails all requests, also later ones. */
+    /** Fails all pending requests, and all that are submitted later. */
     void close() {
         isClosed = true;
         memory.close();

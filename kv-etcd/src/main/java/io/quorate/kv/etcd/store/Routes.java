@@ -112,7 +112,7 @@ final class Routes {
         return writes.offer(request);
     }
 
-    /** Waits for the end of a deletion that has taken effect. */
+    /** Waits until a deletion that was accepted, but takes several steps, has finished. */
     CompletableFuture<Result> awaitDeletion() {
         return writes.submit(new Request.AwaitDeletion());
     }
@@ -125,20 +125,27 @@ final class Routes {
     /** A linearizable read. */
     CompletableFuture<Result> read(Request request, boolean isShort) {
         if (request.comparesRanges()) {
-            // Comparing a range can take long, so it has its own batcher, which does not hedge.
+            // Comparing a range can take long, so such requests have their own batcher, which does
+            // not start a second (hedged) attempt when the first is slow.
             return comparisons.offer(request);
         }
         return (isShort ? gets : scans).offer(request);
     }
 
-    /** Reads this node's state, unless that lacks a revision that the node has already returned. */
+    /**
+     * Reads this node's local state. Falls back to a linearizable read if the local state is behind
+     * a revision that this node has already returned to a client.
+     */
     CompletableFuture<Result> readStale(Request request) {
         return revisions.applied() < revisions.known()
                 ? read(request, false)
                 : staleReads.offer(request);
     }
 
-    /** Reads at a fixed place, which this node may not have reached yet. */
+    /**
+     * Reads at a fixed place in the history: from the local state if this node has reached that
+     * place, and otherwise with a linearizable query.
+     */
     CompletableFuture<Result> readAtPlace(Request request) {
         return laterParts
                 .submit(request)

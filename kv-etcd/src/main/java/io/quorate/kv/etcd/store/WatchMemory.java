@@ -14,8 +14,9 @@ final class WatchMemory {
     private final BufferLimit buffers;
 
     /**
-     * The watches' share of the clients' memory. Eviction does nothing, since slow streams are
-     * limited to a quarter of the budget.
+     * The watches' share of the node's memory budget for clients. Its eviction callback does
+     * nothing, since the responses queued for slow streams are limited to a quarter of the budget
+     * anyway.
      */
     private final BufferLimit.Share share;
 

@@ -36,8 +36,8 @@ final class Watcher {
     State state = State.WAITING;
 
     /**
-     * The first revision whose events the watcher still needs. For a live watcher, the feed's
-     * revision may be higher.
+     * The first revision whose events the watcher still needs. For a live watcher, this may lag
+     * behind the revision up to which the {@link WatchFeed} has delivered events.
      */
     long next;
 

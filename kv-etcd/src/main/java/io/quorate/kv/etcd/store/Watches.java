@@ -22,8 +22,8 @@ final class Watches implements ProgramListener {
     private static final long TICK_MILLIS = 100;
 
     /**
-     * The store's summary is read once in this many ticks even without an event, to keep the node's
-     * status current.
+     * The store's summary is read every this many ticks even if no event arrives, to keep the
+     * node's status current.
      */
     private static final int TICKS_PER_REFRESH = 10;
 

@@ -54,7 +54,8 @@ public final class BatchPacer {
     /**
      * Called when the batch in flight has completed.
      *
-     * @param lingers whether more requests are expected at once
+     * @param lingers whether to delay the next batch briefly, because more requests are about to
+     *     arrive
      */
     public void onBatchDone(boolean lingers) {
         if (lingers) {

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * response, its leader may be hanging, so a second (hedged) attempt is started in parallel; the
  * first reply counts.
  *
- * <p>A write fails with an unknown outcome unless every attempt was refused, or the session has
- * recorded the refusal.
+ * <p>A write fails with an unknown outcome unless every attempt was refused, or a refusal was
+ * stored in the session as the write's result.
  */
 final class HedgedCall<A> {
 

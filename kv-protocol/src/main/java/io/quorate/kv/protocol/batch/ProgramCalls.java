@@ -103,7 +103,8 @@ public final class ProgramCalls {
                 .exceptionallyCompose(
                         failure -> {
                             ErrorDetail why = KvFailure.of(failure).detail();
-                            // An attempt with an unknown outcome may have run before the session
+                            // Retry in a new session only if the write certainly did not run. An
+                            // attempt with an unknown outcome may have run before the session
                             // expired, and a new session could not deduplicate it.
                             return why.getCode().equals(KvErrorCode.SESSION_EXPIRED)
                                             && !why.getOutcomeUnknown()
@@ -138,8 +139,8 @@ public final class ProgramCalls {
     }
 
     /**
-     * Sends a write in the session. It acknowledges all earlier writes, so that an abandoned one
-     * cannot run after it.
+     * Sends a write in the session. The request acknowledges all earlier sequence numbers, so that
+     * an earlier write that was given up cannot take effect after this write.
      */
     private CompletionStage<ByteString> inSession(ProgramCall call) {
         sequence++;
