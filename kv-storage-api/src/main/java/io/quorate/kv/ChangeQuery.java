@@ -23,7 +23,7 @@ public record ChangeQuery(String columnFamily, Bytes prefix, long fromVersion) {
         }
     }
 
-    /** The same query from another version on. */
+    /** A copy of this query that starts at {@code version}. */
     public ChangeQuery from(long version) {
         return new ChangeQuery(columnFamily, prefix, version);
     }

@@ -27,8 +27,8 @@ public final class ColumnFamilies {
     }
 
     /**
-     * The error that an operation gets if exactly the {@code existing} column families exist; empty
-     * if it is valid.
+     * Validates an operation, given the names of all {@code existing} column families. Returns the
+     * error that the operation would get, or empty if it is valid.
      */
     public static Optional<KvError> problem(KvOperation operation, Set<String> existing) {
         return operation.dispatch(new Check(existing));

@@ -9,7 +9,7 @@ import java.util.Optional;
  *
  * @param kind the kind of fault
  * @param on the operations that it affects; absent for all that this kind can affect
- * @param probability that an operation is affected, from 0 to 1; 0 clears the fault
+ * @param probability the probability that an operation is affected, from 0 to 1; 0 clears the fault
  * @param duration how long it lasts, from now on
  */
 public record Fault(Kind kind, Optional<Operation> on, double probability, Duration duration) {

@@ -18,7 +18,7 @@ public record KeyRange(String columnFamily, Bytes begin, Optional<Bytes> end) {
         }
     }
 
-    /** One key. */
+    /** The range that contains only {@code key}. */
     public static KeyRange point(String columnFamily, Bytes key) {
         return new KeyRange(columnFamily, key, Optional.of(after(key)));
     }

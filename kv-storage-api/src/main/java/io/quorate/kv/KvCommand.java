@@ -83,7 +83,8 @@ public record KvCommand(Action action, Optional<SessionCall> session, long timeM
      * Runs a program. The leader creates this command from the {@link ProgramCall} of a client.
      *
      * @param limits the leader's limits, so that all replicas enforce the same ones
-     * @param members the members of the group, each of which has announced that it has the program
+     * @param members the members of the group, each of which has announced to the others that it
+     *     has the program installed
      */
     public record Run(
             ProgramId program, List<Bytes> arguments, KvLimits limits, List<NodeId> members)
@@ -101,8 +102,8 @@ public record KvCommand(Action action, Optional<SessionCall> session, long timeM
     }
 
     /**
-     * The time tick: advances the group's time, and deletes a bounded number of expired keys. Only
-     * the leader proposes it.
+     * The command that expires keys, called a time tick. It advances the group's time, and deletes
+     * a bounded number of expired keys. Only the leader proposes it.
      */
     public record Tick() implements Action {
         @Override

@@ -13,7 +13,7 @@ import java.util.Optional;
  *
  * <p>The format may grow only in ways that an older node detects as {@link UnknownFormatException}:
  * by a higher format version, a new kind of command, operation or mutation, a new value of a flag,
- * or bytes after the end. An older node would treat any other change, such as a wider limit, as a
+ * or extra trailing bytes. An older node would treat any other change, such as a wider limit, as a
  * malformed command, and would diverge.
  */
 public final class KvCommandCodec {
@@ -119,7 +119,8 @@ public final class KvCommandCodec {
     private static KvCommand read(Bytes bytes) {
         ByteBuffer in = bytes.asByteBuffer();
         byte tag = KvOperationCodec.tag(in);
-        // Checked first, since the header of an unknown kind may differ too.
+        // Check the kind first: in a command of an unknown kind, the rest of the header may have a
+        // different layout too.
         if (tag < WRITE || tag > TICK) {
             throw new UnknownFormatException("unknown command " + tag);
         }

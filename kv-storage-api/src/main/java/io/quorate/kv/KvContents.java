@@ -9,7 +9,7 @@ import java.io.IOException;
  */
 public interface KvContents {
 
-    /** The position of this state. */
+    /** The log position up to which operations are applied in this state. */
     long position();
 
     void forEach(Visitor visitor) throws IOException;

@@ -25,7 +25,7 @@ public interface KvDatabase extends AutoCloseable {
      */
     CompletionStage<Long> execute(KvCommand.Action action, Optional<SessionCall> session);
 
-    /** Runs a program as {@link #execute} does, and completes with its reply too. */
+    /** Like {@link #execute}, but runs a program, and completes with its version and its reply. */
     default CompletionStage<KvOutcome.Replied> run(
             KvCommand.Run run, Optional<SessionCall> session) {
         return withoutPrograms();
@@ -71,7 +71,10 @@ public interface KvDatabase extends AutoCloseable {
         return execute(new KvCommand.Commit(transaction), Optional.empty());
     }
 
-    /** A version as fresh as {@code mode} requires, at which several reads see the same state. */
+    /**
+     * Returns a version that is as fresh as {@code mode} requires. Several reads at that version
+     * all see the same state.
+     */
     CompletionStage<Long> readVersion(ReadMode mode);
 
     /** The value of a key. */
@@ -80,8 +83,8 @@ public interface KvDatabase extends AutoCloseable {
     /**
      * The value that a key had at a version.
      *
-     * @param mode how up to date this node must be before it reads; a version that it has not
-     *     applied yet is {@link KvError.VersionAhead}
+     * @param mode how up to date this node must be before it reads; reading a version that it has
+     *     not applied yet fails with {@link KvError.VersionAhead}
      */
     CompletionStage<Optional<Bytes>> snapshotGet(
             String columnFamily, Bytes key, long version, ReadMode mode);
@@ -89,7 +92,10 @@ public interface KvDatabase extends AutoCloseable {
     /** Reads a range of a column family. */
     CompletionStage<RangeResult> range(RangeQuery query, ReadMode mode);
 
-    /** Reads a range as it was at a version; as {@link #snapshotGet}. */
+    /**
+     * Reads a range as it was at a version. The {@code mode} has the same meaning as in {@link
+     * #snapshotGet}.
+     */
     CompletionStage<RangeResult> snapshotRange(RangeQuery query, long version, ReadMode mode);
 
     /**
@@ -107,13 +113,13 @@ public interface KvDatabase extends AutoCloseable {
     }
 
     /**
-     * The changes from a version on, a page at a time, each one once and in order. The next page
-     * begins above {@link ChangePage#throughVersion}, on this node or another. The page is empty if
-     * there are no changes yet.
+     * Reads one page of the changes from a version on. Successive pages contain each change once
+     * and in order. The next page begins after {@link ChangePage#throughVersion}, and may be read
+     * from this node or another. The page is empty if there are no changes yet.
      *
-     * @param mode as {@link #snapshotGet}
-     * @return completes exceptionally with {@link KvError.VersionTooOld} if some of them are no
-     *     longer kept, and with {@link KvError.UnknownColumnFamily} if the column family did not
+     * @param mode as in {@link #snapshotGet}
+     * @return completes exceptionally with {@link KvError.VersionTooOld} if some of the changes are
+     *     no longer kept, and with {@link KvError.UnknownColumnFamily} if the column family did not
      *     exist at that version, or does not exist now
      */
     CompletionStage<ChangePage> changes(ChangeQuery query, ReadMode mode);

@@ -2,7 +2,7 @@ package io.quorate.kv;
 
 import java.util.Map;
 
-/** Why a key-value operation or query was refused. Sending the same again does not help. */
+/** Why a key-value operation or query was refused. Retrying the same request does not help. */
 public sealed interface KvError {
 
     /** The code that clients of every protocol see. */
@@ -156,8 +156,8 @@ public sealed interface KvError {
     }
 
     /**
-     * The transaction read data that was written since. Nothing was changed; the transaction may be
-     * retried, starting with its reads.
+     * The transaction read data that another command has written since. Nothing was changed; the
+     * transaction may be retried, starting with its reads.
      *
      * @param readVersion the version of its reads
      * @param version a version after {@code readVersion} that wrote data that the transaction read
@@ -247,8 +247,8 @@ public sealed interface KvError {
     }
 
     /**
-     * The session does not accept the sequence number: it is acknowledged already, or too far above
-     * the acknowledged ones. Nothing was changed.
+     * The session does not accept the sequence number: the client has already acknowledged its
+     * outcome, or it is too far above the highest acknowledged number. Nothing was changed.
      *
      * @param session the session
      * @param sequence the number

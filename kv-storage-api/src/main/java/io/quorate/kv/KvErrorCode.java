@@ -1,7 +1,8 @@
 package io.quorate.kv;
 
 /**
- * The codes by which programs distinguish errors: the same over every protocol and in every client.
+ * The error codes that applications can test for. They are the same in every protocol and in every
+ * client.
  *
  * <p>They are strings, not an enum, since a newer node may send one that is not listed here. Codes
  * that begin with {@link #INVALID} mean that the request itself is wrong.
@@ -20,10 +21,10 @@ public final class KvErrorCode {
     /** Any other part of the request is invalid, or is too large. */
     public static final String INVALID_OPERATION = "INVALID_OPERATION";
 
-    /** The node, or its engine, does not offer this. */
+    /** The node, or its consensus engine, does not support the requested feature. */
     public static final String INVALID_UNSUPPORTED = "INVALID_UNSUPPORTED";
 
-    /** Something that a transaction read was written since. */
+    /** Data that a transaction read was written again after the transaction's read version. */
     public static final String CONFLICT = "CONFLICT";
 
     /** The node no longer keeps the version. */
@@ -36,15 +37,18 @@ public final class KvErrorCode {
     public static final String SESSION_EXPIRED = "SESSION_EXPIRED";
 
     /**
-     * The sequence number of a write is acknowledged already, or too far above the acknowledged
-     * ones.
+     * The sequence number of a write in a session is already acknowledged, or is too far above the
+     * highest acknowledged number.
      */
     public static final String SEQUENCE_ERROR = "SEQUENCE_ERROR";
 
     /** The changes that a watch requests are no longer kept. */
     public static final String COMPACTED = "COMPACTED";
 
-    /** A member lacks the program, or has not announced it. */
+    /**
+     * A member of the group does not have the called program, or has not announced to the others
+     * that it has it.
+     */
     public static final String PROGRAM_MISSING = "PROGRAM_MISSING";
 
     /** Another node leads, or no leader is known. */
@@ -77,7 +81,7 @@ public final class KvErrorCode {
     /** The caller is unknown to the node. */
     public static final String UNAUTHENTICATED = "UNAUTHENTICATED";
 
-    /** The caller is authenticated, but lacks the role. */
+    /** The caller is authenticated, but lacks the role that the call requires. */
     public static final String PERMISSION_DENIED = "PERMISSION_DENIED";
 
     /** The node does not accept administrative calls from this caller. */

@@ -13,18 +13,20 @@ import java.util.Optional;
  */
 public record KvLimits(int keyBytesMax, int valueBytesMax, int commandBytesMax) {
 
-    /** The most reads and write conflicts that a transaction may have together. */
+    /** The maximum total number of read ranges and write conflict ranges in a transaction. */
     public static final int CONFLICT_RANGES_MAX = 10_000;
 
     /** The most keys that a transaction's {@link Mutation.DeleteRange}s may remove together. */
     public static final int CLEARED_KEYS_MAX = 10_000;
 
-    /** The most bytes that these keys and their values may have together. */
+    /**
+     * The maximum total size of the keys and values that a transaction's range deletes may remove.
+     */
     public static final long CLEARED_BYTES_MAX = 16 << 20;
 
     private static final int COMMAND_BYTES = 2 << 20;
 
-    /** 4 KiB a key, 1 MiB a value, 2 MiB a command. */
+    /** The default limits: 4 KiB per key, 1 MiB per value, and 2 MiB per command. */
     public static final KvLimits DEFAULT = new KvLimits(4 << 10, 1 << 20);
 
     /** Limits with a command limit of 2 MiB, or more if the largest key and value need it. */

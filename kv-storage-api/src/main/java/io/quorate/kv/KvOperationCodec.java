@@ -138,7 +138,7 @@ public final class KvOperationCodec {
         if (version != VERSION) {
             String message =
                     "format version " + version + " is not " + VERSION + ", the one known here";
-            // No version writes 0, so it marks malformed bytes.
+            // No release writes format version 0, so a 0 means malformed bytes, not a newer format.
             throw version == 0
                     ? new IllegalArgumentException(message)
                     : new UnknownFormatException(message);

@@ -73,8 +73,8 @@ public final class KvSnapshotFormat {
      * Reads a state that {@link #write} wrote, to the end of the stream. The data that the visitor
      * received is valid only once this method returns. The data then forms a valid state: column
      * families in strictly increasing order of their names, {@link KvStore#DEFAULT_COLUMN_FAMILY}
-     * among them; in each the entries in strictly increasing order of their keys, none of them
-     * empty.
+     * among them; within each column family, entries in strictly increasing order of their keys;
+     * and no empty key.
      *
      * @param position the expected position of the state
      * @throws IOException if the stream is cut short or damaged, or is not a snapshot of this

@@ -82,9 +82,9 @@ public interface KvStore extends AutoCloseable {
 
     /**
      * Whether the history of many versions may be packed into one entry of this store, so that a
-     * write needs far fewer entries. Packs differ between replicas, so a store that returns true
-     * must compute {@link #digest}, {@link #snapshot} and {@link #view} through {@code
-     * io.quorate.kv.state.UnpackedContents}.
+     * write needs far fewer entries. How versions are grouped into these entries differs between
+     * replicas, so a store that returns true must compute {@link #digest}, {@link #snapshot} and
+     * {@link #view} through {@code io.quorate.kv.state.UnpackedContents}.
      */
     default boolean packsHistory() {
         return false;

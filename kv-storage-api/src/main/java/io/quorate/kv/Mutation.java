@@ -13,7 +13,7 @@ public sealed interface Mutation {
     String columnFamily();
 
     /**
-     * The key as the client gave it. It may end with a placeholder for a versionstamp, or be the
+     * The key as the client sent it. It may end with a placeholder for a versionstamp, or be the
      * start of a range.
      */
     Bytes key();
@@ -31,7 +31,10 @@ public sealed interface Mutation {
         return key();
     }
 
-    /** The value that is written at that version and order; absent if the key is removed. */
+    /**
+     * The value that is written if this is the mutation with index {@code order} in the transaction
+     * of {@code version}; absent if the key is removed.
+     */
     default Optional<Bytes> valueAt(long version, int order) {
         return Optional.of(value());
     }

@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 /**
  * One version of a program.
  *
- * @param name a lower-case letter, then up to 31 more, digits or '-'
+ * @param name a lower-case letter, then up to 31 lower-case letters, digits or '-'
  * @param version from 1 up
  */
 public record ProgramId(String name, int version) {

@@ -30,7 +30,7 @@ public final class RangePage {
      * offset.
      *
      * @param value ignored if the query wants keys only
-     * @return false if it no longer fits; the page then ends before it
+     * @return false if the entry does not fit; the page then ends before this entry
      */
     public boolean add(Bytes key, Bytes value) {
         if (passed < query.offset()) {

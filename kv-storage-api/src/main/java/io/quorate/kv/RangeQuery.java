@@ -48,7 +48,7 @@ public record RangeQuery(
     }
 
     /**
-     * The same query with other bounds.
+     * A copy of this query in which each bound is inclusive or exclusive, as specified.
      *
      * @param beginOrEqual whether a key equal to {@code begin} is in the range
      * @param endOrEqual whether a key equal to {@code end} is in the range
@@ -78,7 +78,7 @@ public record RangeQuery(
                 : new KeyRange(columnFamily, begin, Optional.of(KeyRange.after(last)));
     }
 
-    /** The keys that start with {@code prefix}. */
+    /** A query for the keys that start with {@code prefix}, without their values. */
     public static RangeQuery prefix(String columnFamily, Bytes prefix, int limit) {
         return new RangeQuery(columnFamily, prefix, afterPrefix(prefix), limit, false, true);
     }

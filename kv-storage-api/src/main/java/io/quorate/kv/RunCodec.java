@@ -11,8 +11,8 @@ import java.util.function.Supplier;
 final class RunCodec {
 
     /**
-     * How many ints every encoding has: the version, three limits, two counts and the length of the
-     * name.
+     * How many ints every encoding has: the version, three limits, the counts of members and of
+     * arguments, and the length of the name.
      */
     private static final int FIXED_NUMBERS = 7;
 

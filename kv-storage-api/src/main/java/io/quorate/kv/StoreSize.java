@@ -11,7 +11,7 @@ public record StoreSize(long keys, long bytes) {
     /** The size of an empty store. */
     public static final StoreSize NONE = new StoreSize(0, 0);
 
-    /** The sum of both. */
+    /** The sum of this size and {@code other}. */
     public StoreSize plus(StoreSize other) {
         return new StoreSize(keys + other.keys, bytes + other.bytes);
     }

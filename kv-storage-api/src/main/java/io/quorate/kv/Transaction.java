@@ -7,9 +7,9 @@ import java.util.OptionalLong;
 
 /**
  * Changes that take effect all together or not at all, and the reads that they depend on. They take
- * effect if nothing in {@code reads} was written above {@code readVersion}: by a mutation, by a
- * write conflict, or because a column family was created or dropped. Without reads they never
- * conflict.
+ * effect if nothing in {@code reads} was written after {@code readVersion}: by a mutation, by
+ * another transaction's {@code writeConflicts}, or because a column family was created or dropped.
+ * Without reads they never conflict.
  *
  * @param readVersion the version at which the reads were made; may be absent without reads
  * @param reads the ranges that were read, whether they held keys or not
@@ -44,9 +44,10 @@ public record Transaction(
     }
 
     /**
-     * The keys that {@link Mutation.PutStampedKey} set, in order.
+     * The keys that the {@link Mutation.PutStampedKey} mutations write, in order and with their
+     * versionstamps filled in.
      *
-     * @param version at which it was done
+     * @param version the version at which the transaction was committed
      */
     public List<Bytes> generatedKeys(long version) {
         List<Bytes> keys = new ArrayList<>();
@@ -59,9 +60,10 @@ public record Transaction(
     }
 
     /**
-     * The values that {@link Mutation.PutStampedValue} set, in order.
+     * The values that the {@link Mutation.PutStampedValue} mutations write, in order and with their
+     * versionstamps filled in.
      *
-     * @param version at which it was done
+     * @param version the version at which the transaction was committed
      */
     public List<Bytes> generatedValues(long version) {
         List<Bytes> values = new ArrayList<>();

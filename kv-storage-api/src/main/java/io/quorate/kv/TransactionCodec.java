@@ -187,7 +187,7 @@ final class TransactionCodec {
 
     private static Mutation mutation(ByteBuffer in) {
         byte tag = in.get();
-        // Checked first, since an unknown kind may have other fields.
+        // Check the tag first: a mutation of an unknown kind may have different fields.
         if (tag < PUT || tag > DELETE_RANGE) {
             throw new UnknownFormatException("unknown mutation " + tag);
         }
@@ -245,8 +245,8 @@ final class TransactionCodec {
 
     /**
      * Reads the name of a column family, and rejects a name with too many bytes. The log may
-     * contain such names, because the server's limit counts characters. Every release must treat
-     * such a command as malformed.
+     * contain such names, because the server's own length check counts characters, not bytes. Every
+     * release must treat such a command as malformed.
      */
     private static String text(ByteBuffer in) {
         byte[] utf8 = array(in);

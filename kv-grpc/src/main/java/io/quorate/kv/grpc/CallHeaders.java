@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The headers of each call: a bearer token in {@code authorization}, and {@code quorate-forwarded}
- * if the call must not be forwarded.
+ * if the node must not forward the call, because the sender is itself a forwarding node or follows
+ * redirects to the leader.
  */
 final class CallHeaders {
 
@@ -34,7 +35,7 @@ final class CallHeaders {
 
     /**
      * The bearer token in the headers. A header of another scheme yields an invalid token. A blank
-     * token counts as absent, since clients without a token may send one.
+     * token counts as absent, since clients that have no token may still send the header.
      */
     static Optional<KvToken> token(Metadata headers) {
         @Nullable String text = headers.get(AUTHORIZATION);

@@ -45,7 +45,7 @@ final class CallMemory extends ServerStreamTracer {
     private volatile boolean receiving;
     private volatile boolean replied;
 
-    /** The memory of the call that is being intercepted. */
+    /** The memory counter of the call that is being intercepted. */
     static CallMemory current() {
         return KEY.get();
     }

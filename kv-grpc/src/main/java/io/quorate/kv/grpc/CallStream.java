@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The client side of the bidirectional stream that carries many calls of one connection. Calls that
- * are submitted during a write form the next batch.
+ * are submitted while a batch is being written form the next batch.
  *
  * <p>It accepts calls once the node's response headers show that the node supports the stream. When
  * the stream ends, unsent calls fall back to unary calls, and sent calls fail with an unknown
@@ -49,8 +49,8 @@ final class CallStream extends ClientCall.Listener<byte[]> {
     private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     /**
-     * How long to wait before trying again at a node that does not support the stream; it may have
-     * been upgraded by then.
+     * How long to wait before opening a stream again to a node that did not support it; the node
+     * may have been upgraded by then.
      */
     private static final long RETRY_UNSUPPORTED_NANOS = TimeUnit.SECONDS.toNanos(30);
 

@@ -38,8 +38,8 @@ final class GrpcConnection implements KvConnection {
     private static final int MESSAGE_BYTES_MAX = 64 << 20;
 
     /**
-     * The connect timeout. It is short because a node may name a leader whose address is
-     * unreachable from here.
+     * The connect timeout. It is short because a node may redirect the client to a leader whose
+     * address the client cannot reach.
      */
     private static final int CONNECT_MILLIS_MAX = 3_000;
 
@@ -256,7 +256,7 @@ final class GrpcConnection implements KvConnection {
     @Override
     public void prepare() {
         channel.getState(true);
-        // Loads the classes of all messages.
+        // Load the message classes now, so that the first call need not.
         GrpcMethods.of(KvMethod.WRITE);
     }
 

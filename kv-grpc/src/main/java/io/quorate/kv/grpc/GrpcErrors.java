@@ -22,8 +22,9 @@ final class GrpcErrors {
             Metadata.Key.of("quorate-error-bin", Metadata.BINARY_BYTE_MARSHALLER);
 
     /**
-     * The text of gRPC's own error for an oversized message; it has no distinct status code. The
-     * call had no effect, because replies to writes are never that large.
+     * The text of gRPC's own error for an oversized message; that error has no distinct status
+     * code. Such a call had no effect: either its request was refused, or its reply was too large,
+     * and replies to writes are never that large.
      */
     private static final String TOO_LARGE = "gRPC message exceeds maximum size";
 

@@ -18,7 +18,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSessionContext;
 
-/** A TLS context for gRPC that creates each engine from the newest {@link LoadedTls}. */
+/** A TLS context for gRPC that creates each {@code SSLEngine} from the newest {@link LoadedTls}. */
 final class ReloadingSslContext extends SslContext {
 
     private final Supplier<LoadedTls> source;
@@ -33,7 +33,10 @@ final class ReloadingSslContext extends SslContext {
         this.context = build(builder, loaded);
     }
 
-    /** The node's side. It asks for a certificate only if there are authorities to trust. */
+    /**
+     * The TLS context of a node's server. It asks for a client certificate only if trusted
+     * certificate authorities are configured.
+     */
     static SslContext forServer(KvTls tls, ClientCertificates certificates) {
         return new ReloadingSslContext(tls, server(tls, certificates));
     }

@@ -21,7 +21,8 @@ final class SentTracer extends ClientStreamTracer.Factory {
     public ClientStreamTracer newClientStreamTracer(
             ClientStreamTracer.StreamInfo info, Metadata headers) {
         if (info.isTransparentRetry()) {
-            // gRPC has proof that the node did not process the previous attempt.
+            // gRPC retries transparently only if it knows that the node did not process the
+            // previous attempt.
             sent = false;
         }
         return new ClientStreamTracer() {

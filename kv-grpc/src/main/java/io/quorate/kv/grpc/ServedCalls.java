@@ -32,7 +32,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The node's side of the bidirectional stream that carries many calls. Each call is authorized and
- * executed like a unary call. Answers that complete during a write form the next batch.
+ * executed like a unary call. Answers that complete while a batch is being written form the next
+ * batch.
  *
  * <p>The stream stops reading while the connection is at its limit of calls in flight. A call
  * counts until its answer is sent. Except for the queue of answers, the state is confined to one

@@ -74,7 +74,8 @@ public final class ServedConnection {
      * the share holds memory, the whole connection is closed, since that is the only way to make
      * gRPC free unread replies.
      *
-     * @param waitsForClient whether a stall is the client's fault
+     * @param waitsForClient whether the call is waiting for the client; if not, a stall does not
+     *     close the connection
      */
     public BufferLimit.Share openShare(BooleanSupplier waitsForClient) {
         return buffers.open(
@@ -107,7 +108,7 @@ public final class ServedConnection {
      * limit on unread bytes, and leave the rest to other calls.
      *
      * @param wake if the result is false, runs once when the client has caught up; it may run on
-     *     any thread, and under a lock
+     *     any thread, and while a lock is held
      */
     public boolean hasRoomForStream(Runnable wake) {
         if (unreadBytes.get() < unreadBytesMax / 2) {

@@ -26,8 +26,8 @@ final class StreamedCall<Q extends Message, A extends Message> extends PendingCa
     }
 
     /**
-     * The first use of this method, just before the call is written, fixes the timeout that is sent
-     * to the node.
+     * The encoded size of this call. The first invocation, just before the call is written, also
+     * fixes the remaining timeout that is sent to the node.
      */
     @Override
     public int bytes() {

@@ -14,8 +14,8 @@ import org.rocksdb.WriteBatchWithIndex;
 
 /**
  * Writes that wait in native memory while RocksDB cannot write its files. Queries see them on top
- * of the database, so a node with a full disk still applies what is decided, and serves reads. The
- * node's log has these writes, so a crash loses nothing.
+ * of the database, so a node with a full disk still applies committed commands, and serves reads.
+ * The node's log has these writes, so a crash loses nothing.
  *
  * <p>Any number of threads may read, but none while another one calls {@link #add} or {@link
  * #close}.
@@ -110,7 +110,7 @@ final class Backlog implements AutoCloseable {
      * @throws StoreFullException if the database still refuses writes
      */
     void write() throws IOException {
-        // The batch belongs to the index, so it is not closed here.
+        // The returned WriteBatch is owned by the WriteBatchWithIndex, so it is not closed here.
         db.writeUnlogged(writes.getWriteBatch());
     }
 

@@ -12,7 +12,8 @@ import org.rocksdb.ReadTier;
 import org.rocksdb.RocksIterator;
 
 /**
- * The metadata of a database, which it keeps in the system family.
+ * The metadata of a database, which it keeps in the system family (RocksDB's {@code default} column
+ * family).
  *
  * @param position the applied position
  * @param ids the names of the column families, with the ids of their RocksDB families

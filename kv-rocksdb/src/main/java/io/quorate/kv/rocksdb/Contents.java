@@ -7,7 +7,8 @@ import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksIterator;
 
 /**
- * What a query reads: a database and, on top of it, the backlog of a full disk, if there is one.
+ * What a query reads: a database, overlaid with the {@link Backlog} of writes that wait for disk
+ * space, if there is one.
  */
 record Contents(NativeDatabase db, @Nullable Backlog backlog) {
 
@@ -30,7 +31,8 @@ record Contents(NativeDatabase db, @Nullable Backlog backlog) {
     }
 
     /**
-     * @param reading names a snapshot, and stays open as long as the cursor
+     * @param reading read options with a RocksDB snapshot; they must stay open as long as the
+     *     cursor
      */
     RocksCursor cursor(ColumnFamilyHandle family, ReadOptions reading) {
         return new RocksCursor(db, () -> iterator(family, reading));

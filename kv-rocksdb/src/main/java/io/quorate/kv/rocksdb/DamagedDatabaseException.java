@@ -21,7 +21,10 @@ final class DamagedDatabaseException extends IOException {
         this.problem = problem;
     }
 
-    /** The exception for callers; its type distinguishes damage from other failures. */
+    /**
+     * Converts a failure to the unchecked exception that callers of the store get: a {@link
+     * ConsensusException} for damage, and an {@link UncheckedIOException} otherwise.
+     */
     static RuntimeException unchecked(IOException failure) {
         return failure instanceof DamagedDatabaseException damage
                 ? new ConsensusException(

@@ -29,12 +29,15 @@ final class Database {
 
     private final NativeDatabase db;
 
-    /** Null unless the database keeps its own log. */
+    /** Detects lost writes; null unless the database uses RocksDB's write-ahead log. */
     private final @Nullable WriteTrail trail;
 
     private final SpareFamilies spares;
 
-    /** Replaced by an empty one when queries stop using this database, to free its memory. */
+    /**
+     * The row cache. It is replaced by an empty cache when queries stop using this database, to
+     * free its memory.
+     */
     private volatile RowCache cache;
 
     private final Set<PinnedView> views = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -42,7 +45,7 @@ final class Database {
     /** The subset of {@link #views} that is aborted when this database is replaced. */
     private final Set<PinnedView> held = Collections.newSetFromMap(new IdentityHashMap<>());
 
-    /** Replaced as a whole, never modified. */
+    /** The column families by name. The map is replaced as a whole, never modified. */
     private volatile TreeMap<String, Family> families;
 
     /** The position of the last operation in the database, or in its backlog. */
@@ -51,7 +54,10 @@ final class Database {
     /** The position of the last operation that RocksDB has accepted. */
     private volatile long acceptedPosition;
 
-    /** Set, changed and removed only while no query runs. */
+    /**
+     * The writes that wait until RocksDB can write its files again; null if there are none. It is
+     * set, changed and removed only while no query runs.
+     */
     private volatile @Nullable Backlog backlog;
 
     /** Why the database was opened read-only on a full disk; null if it is writable. */
@@ -61,8 +67,8 @@ final class Database {
     private volatile long durablePosition;
 
     /**
-     * Dropped families that a crash may bring back or that a view still reads, each with the
-     * position of its drop.
+     * The dropped column families that cannot be deleted from RocksDB yet, because a crash may undo
+     * the drop or a view still reads them. Each maps to the position of its drop.
      */
     private final Map<Family, Long> dropped = new LinkedHashMap<>();
 
@@ -89,7 +95,7 @@ final class Database {
     /**
      * Takes over an open database whose data is all durable.
      *
-     * @throws DamagedDatabaseException if it keeps a log, and has lost writes
+     * @throws DamagedDatabaseException if it uses a write-ahead log, and has lost writes
      */
     static Database of(
             NativeDatabase db, RocksTuning tuning, TreeMap<String, Family> families, long position)
@@ -184,7 +190,7 @@ final class Database {
     }
 
     /**
-     * Writes atomically. The write is durable on return if this database keeps a log.
+     * Writes atomically. The write is durable on return if this database uses a write-ahead log.
      *
      * @throws StoreFullException if RocksDB takes no writes, or there is a backlog
      */
@@ -228,15 +234,15 @@ final class Database {
         return backlog != null;
     }
 
-    /** The memory that the backlog takes. The caller keeps other writes out. */
+    /** The memory that the backlog takes. The caller holds the lock for writes. */
     long backlogBytes() {
         Backlog waiting = backlog;
         return waiting == null ? 0 : waiting.bytes();
     }
 
     /**
-     * Hands the backlog to RocksDB. Without one, only checks that RocksDB takes writes. Call {@link
-     * #removeBacklog} before the next write.
+     * Writes the backlog to RocksDB. If there is no backlog, only checks that RocksDB accepts
+     * writes. Call {@link #removeBacklog} before the next write.
      *
      * @throws StoreFullException if RocksDB takes no writes
      */

@@ -81,8 +81,8 @@ final class DatabaseOpening {
 
     /**
      * Keeps the empty column families that the catalog does not name as spares. A crash has undone
-     * their creation, and the log will replay it. The replay can then use the spares, even if the
-     * disk is too full for new families.
+     * their creation, and the node will replay it from its log. The replay can then use the spares,
+     * even if the disk is too full for new families.
      */
     private void adoptEmptyFamilies(SpareFamilies spares) throws IOException {
         for (Map.Entry<String, ColumnFamilyHandle> family : db.found().entrySet()) {

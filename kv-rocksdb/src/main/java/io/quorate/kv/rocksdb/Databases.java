@@ -30,7 +30,7 @@ final class Databases {
     private final RocksTuning tuning;
     private final Set<Database> retired = ConcurrentHashMap.newKeySet();
 
-    /** Replaced under all {@link StoreLocks}. */
+    /** The database in use. It is replaced only while all {@link StoreLocks} are held. */
     private volatile Numbered current;
 
     private Databases(StoreDirectory directory, RocksTuning tuning, Numbered current) {
@@ -138,7 +138,7 @@ final class Databases {
         Numbered replaced = current;
         current = next;
         retired.add(replaced.database());
-        // Otherwise a slow scan would keep the replaced data on the disk.
+        // Abort the held views, or a slow scan would keep the replaced data on the disk.
         replaced.database().abortHeldViews();
         replaced.database()
                 .retire(

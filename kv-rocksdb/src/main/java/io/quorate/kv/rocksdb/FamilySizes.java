@@ -30,7 +30,8 @@ final class FamilySizes {
     private static final long DELETED_MAX = 100_000;
 
     /**
-     * An empty buffer: RocksDB returns the full length of a key or value even if it copies nothing.
+     * An empty buffer, used to measure entries without copying them: RocksDB returns the full
+     * length of a key or value even if it copies nothing.
      */
     private static final byte[] NOTHING = {};
 

@@ -20,7 +20,10 @@ final class ForeignDatabaseException extends IOException {
         this.found = directory + ", which " + problem;
     }
 
-    /** The exception for callers. Opening the store again does not help, nor does a repair. */
+    /**
+     * Converts this to the unchecked exception that callers of the store get. Opening the store
+     * again does not help, nor does a repair.
+     */
     ConsensusException asMismatch() {
         return new ConsensusException(
                 new ConsensusError.Mismatch("format", "a store of this or an older version", found),

@@ -166,8 +166,8 @@ final class NativeDatabase {
     }
 
     /**
-     * Whether there is enough free space to create families. If the disk fills up halfway, the
-     * families exist but cannot be used.
+     * Whether there is enough free space to create families. If the disk fills up in the middle of
+     * their creation, the families exist but cannot be used.
      */
     boolean hasSpaceForFamilies() {
         return freeBytes() >= FAMILY_SPACE_BYTES;
@@ -242,7 +242,10 @@ final class NativeDatabase {
         }
     }
 
-    /** Returns false if writes are currently stopped. */
+    /**
+     * Tries to write without blocking. Returns false if RocksDB has currently stopped writes (a
+     * write stall).
+     */
     private boolean isWritten(WriteBatch encoded) throws IOException {
         try {
             db.write(options.nonBlockingWrite(), encoded);

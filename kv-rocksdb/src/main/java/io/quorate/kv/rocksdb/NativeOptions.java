@@ -31,7 +31,10 @@ final class NativeOptions implements AutoCloseable {
     /** The share of a memtable for its Bloom filter, which lets most reads skip the memtable. */
     private static final double MEMTABLE_FILTER_SHARE = 0.005;
 
-    /** One memtable takes writes, while a snapshot's flush may queue behind another flush. */
+    /**
+     * The maximum number of memtables: one that takes writes, one that is being flushed, and one
+     * whose flush, started by a snapshot, is queued behind that flush.
+     */
     static final int MEMTABLES_MAX = 3;
 
     /**
@@ -89,8 +92,9 @@ final class NativeOptions implements AutoCloseable {
                         .setMemtableWholeKeyFiltering(true)
                         .setMemtablePrefixBloomSizeRatio(MEMTABLE_FILTER_SHARE)
                         .setCompressionType(tuning.compression())
-                        // Writes are stopped without a slowdown before: a slowed write waits inside
-                        // RocksDB, and would wait forever if writes were then stopped.
+                        // The slowdown and stop thresholds are equal, so writes are never slowed
+                        // down: a slowed write waits inside RocksDB, and would wait forever if
+                        // writes were then stopped.
                         .setLevel0SlowdownWritesTrigger(STOP_FILES)
                         .setLevel0StopWritesTrigger(STOP_FILES)
                         .setSoftPendingCompactionBytesLimit(STOP_BYTES)
@@ -102,9 +106,8 @@ final class NativeOptions implements AutoCloseable {
                                         .setDataBlockIndexType(
                                                 DataBlockIndexType.kDataBlockBinaryAndHash)
                                         .setFilterPolicy(bloom)
-                                        // Partitioned, since the filter of a large file would not
-                                        // fit into a shard of the cache, and each read would reload
-                                        // it.
+                                        // Partition the filters: a large file's whole filter would
+                                        // not fit into a cache shard, so each read would reload it.
                                         .setIndexType(IndexType.kTwoLevelIndexSearch)
                                         .setPartitionFilters(true)
                                         .setCacheIndexAndFilterBlocks(true)
@@ -116,8 +119,9 @@ final class NativeOptions implements AutoCloseable {
                         .setMaxOpenFiles(tuning.openFilesMax())
                         .setBytesPerSync(SYNC_BYTES)
                         .setMaxManifestFileSize(MANIFEST_BYTES_MAX)
-                        // Without a log, a crash loses all unflushed data. All column families must
-                        // lose the same writes, or they would not match the stored position.
+                        // Without a write-ahead log, a crash loses all unflushed data. All column
+                        // families must lose the same writes, or they would not match the stored
+                        // position.
                         .setAtomicFlush(true)
                         // The store flushes when it closes, unless a write failed.
                         .setAvoidFlushDuringShutdown(true)
@@ -134,8 +138,9 @@ final class NativeOptions implements AutoCloseable {
     }
 
     /**
-     * RocksDB accepts the collector only through {@link Options}, so the family options are derived
-     * from those.
+     * Creates the column family options, with the collector that triggers compactions after many
+     * deletions. RocksDB accepts that collector only through {@link Options}, so the result is
+     * derived from such an object.
      */
     private ColumnFamilyOptions familyOptions() {
         try (Options combined = new Options()) {
@@ -161,7 +166,8 @@ final class NativeOptions implements AutoCloseable {
     }
 
     /**
-     * Options for a write without the log, which fails instead of waiting if writes are stopped.
+     * Options for a write without the write-ahead log, which fails instead of waiting if writes are
+     * stopped.
      */
     WriteOptions nonBlockingWrite() {
         return nonBlockingWrite;
@@ -175,7 +181,10 @@ final class NativeOptions implements AutoCloseable {
         return backgroundFlush;
     }
 
-    /** As {@link #flush}, but does not wait until writes can continue afterwards. */
+    /**
+     * Options for the flush at closing. Like {@link #flush} it waits for completion, but it starts
+     * at once, even if that stalls writes.
+     */
     FlushOptions lastFlush() {
         return lastFlush;
     }

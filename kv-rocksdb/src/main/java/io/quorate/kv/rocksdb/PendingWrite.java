@@ -21,7 +21,10 @@ final class PendingWrite {
     /** The minimum number of rows for which sorting pays off. */
     private static final int SORTED_MIN = 16;
 
-    /** The most families that one write reserves. They stay unused if their creation is refused. */
+    /**
+     * The maximum number of spare column families that one write reserves in advance. A spare stays
+     * unused if the operation that would create the column family is rejected.
+     */
     private static final int RESERVED_MAX = 16;
 
     private static final Comparator<Row> BY_FAMILY_AND_KEY =
@@ -43,7 +46,7 @@ final class PendingWrite {
     private boolean isEncoded;
     private long position;
 
-    /** The outcome of successful operations at the position. */
+    /** The outcome that all successful operations at the current position share. */
     private KvOutcome.Done done = new KvOutcome.Done(0);
 
     PendingWrite(Database database) {
@@ -97,7 +100,10 @@ final class PendingWrite {
         outcomes.add(done);
     }
 
-    /** The part of an operation that may throw an {@link IOException}, which a handler cannot. */
+    /**
+     * The part of an operation that may throw an {@link IOException}. A {@link KvOperation.Handler}
+     * cannot throw that exception, so it returns this part for its caller to run.
+     */
     private interface Remainder {
         void run() throws IOException;
     }
@@ -198,7 +204,7 @@ final class PendingWrite {
         }
     }
 
-    /** The rows that are written. Of several with one key, the last counts. */
+    /** The rows that are written. If several have the same key, the last one wins. */
     List<Row> rows() {
         return rows;
     }

@@ -27,7 +27,10 @@ final class QueryView implements KvView, AutoCloseable {
     private final Snapshot snapshot;
     private final ReadOptions reading;
 
-    /** Null for the view of a {@link PinnedView}, whose state may be old. */
+    /**
+     * The row cache; null if this view reads a {@link PinnedView}, whose state may be older than
+     * the cached values.
+     */
     private final @Nullable RowCache cache;
 
     /**
@@ -36,13 +39,16 @@ final class QueryView implements KvView, AutoCloseable {
      */
     private final Deque<Runnable> opened = new ArrayDeque<>();
 
-    /** Kept, since each read of a program checks that its table exists. */
+    /**
+     * The names of the column families. They are cached, since each read by a program checks that
+     * its table exists.
+     */
     private @Nullable List<String> names;
 
     /**
      * Opens a view of the current state.
      *
-     * @param position a position that was applied before
+     * @param position a position that was already applied before this call
      */
     QueryView(Database database, long position) {
         this(

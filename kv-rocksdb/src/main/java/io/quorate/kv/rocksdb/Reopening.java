@@ -25,7 +25,10 @@ final class Reopening {
 
     private static final Logger LOG = LoggerFactory.getLogger(Reopening.class);
 
-    /** Covers the files that RocksDB writes when it opens, and the first writes after that. */
+    /**
+     * Extra free space that is required for the files that RocksDB writes when it opens, and for
+     * the first writes after that.
+     */
     private static final long MARGIN_BYTES = 8L << 20;
 
     private static final long TRIAL_BYTES_MAX = 1L << 30;

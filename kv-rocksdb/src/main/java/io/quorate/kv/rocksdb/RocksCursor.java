@@ -124,7 +124,10 @@ final class RocksCursor implements KvCursor, AutoCloseable {
         return Bytes.wrap(entries.value());
     }
 
-    /** RocksDB does not check that an iterator is valid, and would read invalid memory. */
+    /**
+     * Throws unless the cursor is on an entry. RocksDB does not check that an iterator is valid,
+     * and would read invalid memory.
+     */
     private void requireEntry() {
         if (!isValid()) {
             throw new IllegalStateException("the cursor is not on an entry");

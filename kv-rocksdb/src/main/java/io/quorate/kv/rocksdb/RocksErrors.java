@@ -13,9 +13,9 @@ import org.rocksdb.Status;
 final class RocksErrors {
 
     /**
-     * The I/O errors that are damage: a file is missing or of the wrong kind, the file system is
-     * inconsistent, or a read has failed. Only the message distinguishes a read from a write or
-     * sync.
+     * Matches the messages of I/O errors that indicate damage: a file is missing or of the wrong
+     * kind, the file system is inconsistent, or a read has failed. Only the message distinguishes a
+     * read from a write or sync.
      */
     private static final Pattern DAMAGE =
             Pattern.compile(
@@ -44,8 +44,8 @@ final class RocksErrors {
 
     /**
      * As {@link #of}, for reading stored files with options that are known to be valid. RocksDB
-     * then reports some damage as a wrong argument or an unsupported feature, such as a lost {@code
-     * CURRENT} or a garbled version number.
+     * reports some damage, such as a lost {@code CURRENT} file or a garbled version number, as a
+     * wrong argument or an unsupported feature, so these errors count as damage too.
      */
     static IOException ofStoredFiles(Path directory, String what, RocksDBException e) {
         return has(e, Status.Code.InvalidArgument)

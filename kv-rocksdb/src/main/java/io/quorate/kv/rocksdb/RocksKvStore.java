@@ -180,7 +180,8 @@ final class RocksKvStore implements KvStore {
     public <T> T read(Function<KvView, T> query) {
         return locks.read(
                 () -> {
-                    // Read before the view is opened, so the view has everything up to it.
+                    // Read the position before opening the view, so that the view contains all
+                    // writes up to that position.
                     long included = position;
                     try (QueryView view = new QueryView(databases.current(), included)) {
                         return query.apply(view);
@@ -190,8 +191,9 @@ final class RocksKvStore implements KvStore {
 
     @Override
     public Optional<HeldState> hold() {
-        // The position is read before the view is opened, so the view has everything up to it. No
-        // state is held while there is a backlog, since each one would need a copy of it.
+        // The position is read before the view is opened, so the view contains all writes up to
+        // that position. No view is pinned while there is a backlog, since each view would need its
+        // own copy of the backlog.
         return locks.read(
                 () ->
                         databases.current().hasBacklog()
@@ -232,7 +234,8 @@ final class RocksKvStore implements KvStore {
         try (PinnedView view = openView(false)) {
             return KvDigest.of(view.portable());
         } catch (UncheckedIOException e) {
-            // Closing the store also closes the view, between two of its reads.
+            // The read may have failed because the store, and with it the view, was closed. If so,
+            // report that instead.
             locks.requireOpen();
             throw e;
         }
@@ -346,7 +349,7 @@ final class RocksKvStore implements KvStore {
 
     @Override
     public void close() {
-        // A write that waits for free space holds the locks.
+        // Abort first: a write that waits for free space holds the locks that closing needs.
         database().abortWaits();
         locks.closeOnce(this::flushAndClose);
     }

@@ -20,10 +20,11 @@ import org.rocksdb.CompressionType;
  * @param compression how files are compressed
  * @param backgroundJobs how many threads may write and merge files
  * @param openFilesMax how many files one database may have open
- * @param backlogBytesMax memory for writes that wait for a full disk; 0 for a store with a log
- * @param checkpointBytesMin the store size at and above which snapshots are checkpoints
- * @param logged whether each write goes to a log and is durable when it returns; otherwise it is
- *     durable with the next flush
+ * @param backlogBytesMax memory for writes that wait while the disk is full; 0 if {@code logged}
+ * @param checkpointBytesMin the store size at and above which snapshots are checkpoints, which copy
+ *     only the changed files
+ * @param logged whether each write goes to RocksDB's write-ahead log and is durable when it
+ *     returns; otherwise it is durable with the next flush
  */
 record RocksTuning(
         long blockCacheBytes,
@@ -167,8 +168,8 @@ record RocksTuning(
     static RocksTuning of(Settings settings, boolean logged, long memoryBytes, long filesMax) {
         SettingProblem.refuse(problems(settings));
         long buffer = bufferBytes(settings.size("write_buffer_bytes"), memoryBytes);
-        // The backlog must be as large as the memtables, since a restart replays their writes into
-        // it.
+        // The backlog must be as large as the memtables: a restart on a full disk replays the
+        // unflushed writes into the backlog.
         long backlog =
                 NativeOptions.MEMTABLES_MAX * Math.max(buffer, bufferBytes(AUTOMATIC, memoryBytes));
         return new RocksTuning(
@@ -184,8 +185,8 @@ record RocksTuning(
     }
 
     /**
-     * Whether the snapshot of a store of this size is a checkpoint. A logged store belongs to a
-     * standalone node, which takes no checkpoints.
+     * Whether the snapshot of a store of this size is a checkpoint. A store with a write-ahead log
+     * belongs to a standalone node, which takes no checkpoints.
      */
     boolean takesCheckpoint(long storedBytes) {
         return !logged && storedBytes >= checkpointBytesMin;
@@ -195,7 +196,11 @@ record RocksTuning(
         return configured == AUTOMATIC ? memoryBytes / 16 : configured;
     }
 
-    /** {@link #problems} cannot check the heap, since a command with another heap also calls it. */
+    /**
+     * The size of the row cache; refuses a size above half of the heap. {@link #problems} cannot
+     * check that, since it is also called by command-line tools, whose heap differs from the
+     * node's.
+     */
     private static long rowCacheBytes(long configured) {
         long heapBytes = Runtime.getRuntime().maxMemory();
         if (configured > heapBytes / 2) {

@@ -10,12 +10,13 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The current values of keys that are in use, including keys that do not exist. A read adds its
- * key. A write updates the keys that are cached, and counts as a use of them. One thread writes at
- * a time, and any thread may read.
+ * A cache of the current values of recently used keys, including keys that do not exist. A read
+ * adds its key. A write updates the keys that are cached, and counts as a use of them. One thread
+ * writes at a time, and any thread may read.
  *
  * <p>Invariant: a read uses or adds a row only if no write of that key has begun above the reader's
- * position. So it gets what the database would return, also from a snapshot.
+ * position. So the reader gets what the database would return, even if it reads from a RocksDB
+ * snapshot.
  */
 final class RowCache {
 
@@ -30,8 +31,8 @@ final class RowCache {
     private final Shard[] shards = new Shard[1 << SHARD_BITS];
 
     /**
-     * The position of the last write that has begun, by the hash of its key. Keys share these
-     * marks, which only sends a few more reads to the database.
+     * For each bucket of key hashes, the position of the last write that has begun. Keys in the
+     * same bucket share a mark, which only makes a few more reads bypass the cache.
      */
     private final AtomicLongArray writeMarks = new AtomicLongArray(WRITE_MARKS);
 
@@ -42,7 +43,8 @@ final class RowCache {
     /**
      * The value of a key, from the cache or else from the loader.
      *
-     * @param position {@link #endWrite} has returned for all writes up to this one
+     * @param position the reader's position; {@link #endWrite} must have returned for all writes up
+     *     to it
      */
     Optional<Bytes> get(int family, Bytes key, long position, Loader loader) throws IOException {
         int hash = hash(family, key);
@@ -56,14 +58,20 @@ final class RowCache {
         return loaded;
     }
 
-    /** Call it before the rows can be read from the database. The write may still fail. */
+    /**
+     * Marks the keys as being written, so that readers at earlier positions bypass the cache. Call
+     * this before the rows can be read from the database. The write may still fail.
+     */
     void beginWrite(List<Row> rows, long position) {
         for (Row row : rows) {
             writeMarks.set(markOf(hash(row.family(), row.key())), position);
         }
     }
 
-    /** Call it once the rows are written, and before a reader learns of their position. */
+    /**
+     * Updates the rows that are cached. Call this once the rows are written, and before a reader
+     * learns of their position.
+     */
     void endWrite(List<Row> rows) {
         for (Row row : rows) {
             int hash = hash(row.family(), row.key());
@@ -91,9 +99,10 @@ final class RowCache {
     }
 
     /**
-     * The rows under one lock. They go into the table {@code newer}. When that is full, it takes
-     * the place of {@code older}, whose rows nobody has used since it became full. A hash is in at
-     * most one of the two.
+     * A part of the cache with its own lock, and two generations of rows that approximate LRU
+     * eviction. Rows that are added or used go into {@code newer}. When that table is full, the
+     * rows in {@code older} are evicted, and the two tables swap roles. A hash is in at most one of
+     * the two.
      */
     private final class Shard {
         private RowTable newer;

@@ -8,24 +8,33 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Small rows by the hash of their key, one for each hash. The rows are packed into a few arrays, so
- * the garbage collector has no object to trace for each. The table takes its memory as it fills.
- * Not thread-safe.
+ * A hash table of small rows, with at most one row for each key hash. The rows are packed into a
+ * few arrays, so the garbage collector need not trace an object for each row. Memory is allocated
+ * as the table fills. Not thread-safe.
  */
 final class RowTable {
 
-    /** For a larger row, the lookup in RocksDB is a small part of the cost of a read. */
+    /**
+     * The largest row that is stored. Caching a larger row gains little, since the lookup in
+     * RocksDB is then only a small part of the cost of a read.
+     */
     private static final int ROW_BYTES_MAX = 4 << 10;
 
     private static final int CHUNK_BYTES = 16 << 10;
 
-    /** A row begins with its family, the size of its key, and the size of its value or -1. */
+    /**
+     * A row begins with its family, the size of its key, and the size of its value (-1 if it has
+     * none).
+     */
     private static final int HEADER_BYTES = Integer.BYTES + 2 * Short.BYTES;
 
     private static final int KEY_SIZE_AT = Integer.BYTES;
     private static final int VALUE_SIZE_AT = KEY_SIZE_AT + Short.BYTES;
 
-    /** Bounds the cost of keys that were chosen to collide. A row beyond it is not stored. */
+    /**
+     * The maximum number of slots that a search probes, which bounds the cost of keys that were
+     * chosen to collide. A row that finds no slot within this many is not stored.
+     */
     private static final int PROBES_MAX = 32;
 
     /** A slot that was never used. It ends a search. */
@@ -131,7 +140,10 @@ final class RowTable {
         return (long) chunks.size() * CHUNK_BYTES + (long) slots.length * Long.BYTES;
     }
 
-    /** The slot that has this hash, or else a free one for it; -1 if neither is near. */
+    /**
+     * The slot that has this hash, or else a free one for it; -1 if neither is found within {@link
+     * #PROBES_MAX} probes.
+     */
     private int slotOf(int hash) {
         for (int probe = 0; probe < PROBES_MAX; probe++) {
             int slot = (hash + probe) & (slots.length - 1);

@@ -49,8 +49,8 @@ final class SpareFamilies {
      */
     void create(int needed, int existing) throws IOException {
         long id = nextId;
-        // Advance first: after a failure the families may exist until the next start, so their ids
-        // must not be reused.
+        // Advance the id before creating the families: after a failure the families may exist until
+        // the next start, so their ids must not be reused.
         nextId += needed + existing / SPARE_PART;
         List<String> names = LongStream.range(id, nextId).mapToObj(Family::nativeName).toList();
         for (ColumnFamilyHandle handle : db.createFamilies(names)) {

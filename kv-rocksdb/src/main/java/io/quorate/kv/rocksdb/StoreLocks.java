@@ -118,8 +118,9 @@ final class StoreLocks {
     }
 
     /**
-     * Whether a failed write may be retried. That is so for a full disk if RocksDB keeps no log:
-     * nothing of the write was stored, and earlier writes stay in memory until they are flushed.
+     * Whether a failed write may be retried. That is so for a full disk if RocksDB's write-ahead
+     * log is off: nothing of the write was stored, and earlier writes stay in memory until they are
+     * flushed.
      */
     boolean isRetryable(IOException failed) {
         return failed instanceof StoreFullException && !logged;
@@ -135,7 +136,10 @@ final class StoreLocks {
         return holding(familiesFixed, action);
     }
 
-    /** Runs an action while no query or flush runs. The caller already keeps other writes out. */
+    /**
+     * Runs an action while no query or flush runs. The caller must already hold the lock for
+     * writes.
+     */
     <T> T exclusively(Action<T> action) throws IOException {
         return holding(familiesFixed, () -> holding(access.writeLock(), action));
     }
@@ -160,7 +164,7 @@ final class StoreLocks {
                                 }));
     }
 
-    /** Makes all later writes fail. The caller keeps other writes out. */
+    /** Makes all later writes fail. The caller must hold the lock for writes. */
     void refuseWrites(IOException cause) {
         failure = cause;
     }

@@ -14,13 +14,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Detects that a database with its own log has lost acknowledged writes. RocksDB treats a truncated
- * log or manifest as the result of a crash, and opens with what is left. A store without a log
- * needs no such check, since the node's log replays whatever it lacks.
+ * Detects that a database with its own write-ahead log has lost acknowledged writes. RocksDB treats
+ * a truncated log or manifest as the result of a crash, and opens with what is left. A store
+ * without a write-ahead log needs no such check, since the node's log replays whatever it lacks.
  *
  * <p>Lost writes at the end are detected with the file {@value #NAME}, which holds the position of
- * the last write and its complement. The file is written after the write is durable, and never
- * synced, so it may be behind the database, but is never ahead of it.
+ * the last write and, as a check, its bitwise complement. The file is written after the write is
+ * durable, and never synced, so it may be behind the database, but is never ahead of it.
  *
  * <p>Lost writes in the middle are detected in the system family. Each write deletes the key {@code
  * trail/POSITION} of the previous write and adds its own, so a gap leaves two such keys.

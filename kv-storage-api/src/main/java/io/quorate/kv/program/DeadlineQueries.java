@@ -8,13 +8,14 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The queries that read what a scan does not show: the deadlines of plain keys, and which programs
- * have data in tables. A node answers them under the name of the program {@code ttl}, but only as
- * queries, so they are no part of that program's version.
+ * The queries that read what a scan does not show: the deadlines (expiry times) of keys in client
+ * column families, and which programs have data in tables. They are addressed to the program {@code
+ * ttl}, but the node answers them itself. They run only as queries, never through the log, so they
+ * are not part of that program's versioned behaviour.
  *
- * <p>Deadlines have no old versions. To get a consistent set, first {@link #list} them. Then call
- * {@link #changedSince}, starting at the version of the first page, until no more pages follow. The
- * merged deadlines are those at the version of the last page.
+ * <p>Deadlines cannot be read at an old version. To get a consistent set, first {@link #list} them.
+ * Then call {@link #changedSince}, starting at the version of the first page, until no more pages
+ * follow. The merged deadlines are those at the version of the last page.
  */
 public final class DeadlineQueries {
 
@@ -41,9 +42,9 @@ public final class DeadlineQueries {
     }
 
     /**
-     * A reply: the version as 8 bytes, 1 byte that is 1 if more pages follow, and the entries. Each
-     * has the column family and the key, each after its length as 4 bytes, and the time as 8 bytes.
-     * Numbers are big-endian.
+     * A reply: the version as 8 bytes, 1 byte that is 1 if more pages follow, and the entries. An
+     * entry consists of the column family and the key, both prefixed with a 4-byte length, and then
+     * the time to live as 8 bytes. Numbers are big-endian.
      *
      * @param version the version that was read, or up to which changes are included
      */
@@ -89,7 +90,10 @@ public final class DeadlineQueries {
 
     private DeadlineQueries() {}
 
-    /** Asks for a {@link Page} of the keys with a deadline and a prefix, from {@code first} on. */
+    /**
+     * Asks for a {@link Page} of the keys that have a deadline and start with {@code prefix},
+     * beginning at the key {@code first}.
+     */
     public static ProgramCall list(String columnFamily, Bytes prefix, Bytes first) {
         return query(Stream.of(LIST, Bytes.utf8(columnFamily), prefix, first));
     }

@@ -7,7 +7,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Ordered keys with values and deadlines. A key is gone once the group's time reaches its deadline.
+ * Ordered keys with values and deadlines (expiry times). A key is gone once the group's time
+ * reaches its deadline.
  *
  * <p>A write throws a {@link io.quorate.kv.KvException} if the program runs as a query, or if the
  * write exceeds a limit. Every method throws it if the run exceeds the limit of its {@link Work}.
@@ -39,7 +40,7 @@ public interface Keyspace {
 
     /**
      * Visits the keys from {@code first} on in order, while the visitor returns true. The visitor
-     * may change the key that it is given.
+     * may write or delete the key that it is visiting.
      */
     void scan(Bytes first, Predicate<Item> visitor);
 

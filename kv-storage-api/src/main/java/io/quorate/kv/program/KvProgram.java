@@ -13,7 +13,10 @@ import java.util.List;
  */
 public interface KvProgram {
 
-    /** The name that clients call: a lower-case letter, then up to 31 more, digits or '-'. */
+    /**
+     * The name that clients call: a lower-case letter, then up to 31 lower-case letters, digits or
+     * '-'.
+     */
     String name();
 
     /**
@@ -42,7 +45,8 @@ public interface KvProgram {
     }
 
     /**
-     * Runs a call or a query, and returns the reply. All changes take effect together.
+     * Runs a call (a replicated command) or a query (read-only, on one node), and returns the
+     * reply. All changes take effect together.
      *
      * <p>If it throws an exception, nothing changes. The caller then gets the error of a {@link
      * io.quorate.kv.KvException}, or else the name of the exception's class. An {@link Error} may
@@ -51,9 +55,10 @@ public interface KvProgram {
     Bytes run(ProgramContext context, List<Bytes> arguments);
 
     /**
-     * Runs once the group's time has reached the time of {@link ProgramContext#wakeAt}. It runs
-     * like any other call, but has no caller. To be woken again, it must call {@code wakeAt} again.
-     * If it throws an exception, nothing changes, and it runs again a second later.
+     * Runs once the group's time has reached the time that the program passed to {@link
+     * ProgramContext#wakeAt}. It runs like any other call, but has no caller. To be woken again, it
+     * must call {@code wakeAt} again. If it throws an exception, nothing changes, and it runs again
+     * a second later.
      */
     default void wake(ProgramContext context) {}
 

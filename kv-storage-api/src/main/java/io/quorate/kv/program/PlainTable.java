@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 
 /**
- * Private keys of a program, without deadlines and without a count. A write is cheaper than in a
- * {@link ProgramTable}, since it does not read the old value. A key may be empty.
+ * Private keys of a program, without deadlines and without a count of the keys. A write is cheaper
+ * than in a {@link ProgramTable}, since it does not read the old value. A key may be empty.
  *
  * <p>The methods throw as those of a {@link Keyspace} do.
  */
@@ -27,8 +27,8 @@ public interface PlainTable {
     void delete(Bytes key);
 
     /**
-     * Visits keys with their values, while the visitor returns true. The visitor may change the key
-     * that it is given.
+     * Visits keys with their values, while the visitor returns true. The visitor may write or
+     * delete the key that it is visiting.
      */
     void scan(Scan scan, BiPredicate<Bytes, Bytes> visitor);
 

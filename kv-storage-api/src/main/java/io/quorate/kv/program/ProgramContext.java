@@ -24,8 +24,8 @@ public interface ProgramContext {
 
     /**
      * The group's time in milliseconds since 1970, which never goes back. In a query: the node's
-     * estimate of it. Deadlines are in this time. After the nodes' clocks have been corrected, it
-     * differs from Unix time by {@link #timeOffsetMillis}.
+     * estimate of it. Deadlines are measured on this clock. After the nodes' clocks have been
+     * corrected, it differs from Unix time by {@link #timeOffsetMillis}.
      */
     long timeMillis();
 
@@ -67,8 +67,9 @@ public interface ProgramContext {
     }
 
     /**
-     * Asks for a run of {@link KvProgram#wake} at a time of the group. A program has one wake time,
-     * which is stored with its data: the earliest that it has asked for since it was last woken.
+     * Schedules a run of {@link KvProgram#wake} for when the group's time reaches {@code
+     * timeMillis}. A program has one wake time, which is stored with its data: the earliest that it
+     * has asked for since it was last woken.
      *
      * @throws io.quorate.kv.KvException in a query
      */
@@ -99,15 +100,15 @@ public interface ProgramContext {
         return false;
     }
 
-    /** The work of this run, with its limit. */
+    /** The counter of this run's work, which also enforces the work limit. */
     default Work work() {
         return new Work();
     }
 
     /**
      * Discards all changes that this run has made so far. A program that catches a {@link
-     * io.quorate.kv.KvException} can then still reply. The work stays charged. Do not call this
-     * from the visitor of a scan.
+     * io.quorate.kv.KvException} can then still reply. The work done so far still counts towards
+     * the run's limit. Do not call this from the visitor of a scan.
      */
     default void discardChanges() {
         throw new UnsupportedOperationException("this context cannot discard changes");

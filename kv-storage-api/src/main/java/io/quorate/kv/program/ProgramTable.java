@@ -1,7 +1,7 @@
 package io.quorate.kv.program;
 
 /**
- * The private keys of a program. They have no old versions, so they are cheap to write. A key may
+ * The private keys of a program. No history is kept for them, so they are cheap to write. A key may
  * be empty.
  */
 public interface ProgramTable extends Keyspace {

@@ -16,12 +16,15 @@ import java.util.ServiceLoader;
 /** The programs of a node, by name and version. {@link TimeToLive} is always among them. */
 public final class Programs {
 
-    /** The name under which nodes announce the format of the state. No program may have it. */
+    /**
+     * The reserved program name that nodes announce to each other to show which format of the state
+     * they support. No real program may have this name.
+     */
     public static final String RESERVED_NAME = "state-format";
 
     /**
-     * The name under which nodes announce that they limit the {@link Work} of calls. No program may
-     * have it.
+     * The reserved program name that nodes announce to each other to show that they can limit the
+     * {@link Work} of calls. No real program may have this name.
      */
     public static final String LIMITED_CALL = "limited-call";
 
@@ -37,9 +40,10 @@ public final class Programs {
     }
 
     /**
-     * The given programs.
+     * Creates a set of the given programs.
      *
-     * @throws IllegalArgumentException if a name or version is invalid, or two programs share both
+     * @throws IllegalArgumentException if a name or version is invalid, or two programs have the
+     *     same name and version
      */
     public static Programs of(KvProgram... programs) {
         return new Programs(List.of(programs));

@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The program {@code ttl}, which gives plain keys a time to live. Times are decimal milliseconds.
+ * The program {@code ttl}, which gives keys in client column families a time to live. Times are
+ * milliseconds, written as decimal numbers.
  *
  * <ul>
  *   <li>{@code put FAMILY KEY VALUE MILLIS} sets a key that expires.

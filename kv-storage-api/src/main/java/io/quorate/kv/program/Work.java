@@ -8,7 +8,8 @@ import io.quorate.kv.KvException;
  * instead of time, so that all replicas stop at the same point. A step is about the cost of
  * handling one byte.
  *
- * <p>Every use of a {@link Keyspace} is charged. A program charges its own long computations.
+ * <p>Every use of a {@link Keyspace} is counted automatically. A program must count its own long
+ * computations by calling {@link #charge}.
  */
 public final class Work {
 
@@ -27,7 +28,7 @@ public final class Work {
     }
 
     /**
-     * Charges steps.
+     * Adds steps to the count.
      *
      * @throws KvException if the run exceeds its limit
      */

@@ -13,8 +13,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The changes of a batch of commands that are not stored yet. Later commands of the batch read
- * through them.
+ * The changes of a batch of commands that are not stored yet. Later commands of the batch see these
+ * changes on top of the stored state.
  */
 final class Changes {
 
@@ -168,7 +168,8 @@ final class Changes {
     }
 
     /**
-     * Adds to {@link #heldBytes} in advance, for changes that are only added when the batch ends.
+     * Counts bytes in {@link #heldBytes} in advance, for changes that will not be added until the
+     * batch ends.
      */
     void reserve(long bytes) {
         Invariant.check(bytes >= 0, "a batch reserves %d bytes", bytes);

@@ -34,10 +34,15 @@ final class Charges {
     private final Work work = new Work();
     private final Set<String> tables = new HashSet<>();
 
-    /** A query delays no other command, so its scans are charged less. */
+    /**
+     * Whether the run is a query. A query delays no other command, so its scans are charged less.
+     */
     private final boolean isQuery;
 
-    /** Set if the limit has interrupted an operation, which may have made half of its changes. */
+    /**
+     * The error with which the work limit interrupted an operation, which may have made only some
+     * of its changes; null if that has not happened.
+     */
     private @Nullable KvException interruption;
 
     Charges(boolean isQuery) {

@@ -121,7 +121,10 @@ final class DeadlineReader {
         return families;
     }
 
-    /** Returns false if the page is full. The writes of one version are never split. */
+    /**
+     * Adds the written key to the page if it matches the query. Returns false if the page is full.
+     * The writes of one version are never split.
+     */
     private boolean add(Write write, Bytes prefix, Map<Long, String> families) {
         isCut = write.version() > through && bytes >= PAGE_BYTES;
         if (isCut) {
@@ -144,7 +147,10 @@ final class DeadlineReader {
         bytes += entry.size();
     }
 
-    /** The incarnation of a column family that exists, and has existed since a version. */
+    /**
+     * The incarnation of a column family: the version that created it. Throws if the column family
+     * does not exist, or was created after the version {@code since}.
+     */
     private long incarnation(String family, long since) {
         return state.incarnation(family)
                 .filter(created -> created <= since)

@@ -8,6 +8,7 @@ import io.quorate.kv.program.Keyspace;
  *
  * @param timeMillis the group's time
  * @param next a lower bound for the deadlines of all stored keys
- * @param nextPlain the same for the keys of client column families only
+ * @param nextPlain a lower bound for the deadlines of the keys in client column families, ignoring
+ *     the tables of programs
  */
 public record Deadlines(long timeMillis, long next, long nextPlain) {}

@@ -12,14 +12,18 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes the before-images (the replaced values) of deferred writes, which are not stored. Emits
- * them in the order that their keys would have in the hidden column family.
+ * Computes the before-images (the replaced values) of deferred writes. These images are not stored;
+ * see {@code KvStore.defersWrites}. Emits them in the order that their keys would have in the
+ * hidden column family.
  */
 final class DeferredImages {
 
     private final StateView state;
 
-    /** The column families that are not processed yet, by incarnation. */
+    /**
+     * The column families that are not processed yet, by incarnation (the version that created
+     * them).
+     */
     private final TreeMap<Long, String> families = new TreeMap<>();
 
     /** The images of the current key that are not emitted yet. */

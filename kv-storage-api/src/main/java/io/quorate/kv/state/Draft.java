@@ -31,10 +31,13 @@ final class Draft {
     private static final int CACHED_READS_MAX = 4_096;
     private static final int CACHED_VALUE_BYTES_MAX = 2 << 10;
 
-    /** What a run may do. */
+    /** What the program run that uses this draft may do. */
     enum Mode {
         QUERY,
-        /** The run may read and emit events, but not write. */
+        /**
+         * A run that notifies a program of expired keys. It may read and emit events, but not
+         * write.
+         */
         NOTICE,
         COMMAND
     }
@@ -251,7 +254,7 @@ final class Draft {
         wakeMillis = Math.min(wakeMillis, timeMillis);
     }
 
-    /** The earliest time of {@link #wakeAt}, or {@link Keyspace#NEVER}. */
+    /** The earliest time that was passed to {@link #wakeAt}, or {@link Keyspace#NEVER}. */
     long wakeMillis() {
         return wakeMillis;
     }

@@ -59,8 +59,9 @@ final class ExpiredKeys {
     }
 
     /**
-     * Deletes again the expired keys that a call encountered before its changes were discarded. Its
-     * outcome may reveal that such a key is gone, so the key must stay gone.
+     * Repeats the deletion of the expired keys that a call encountered, after the call's changes
+     * were discarded. The call's outcome may reveal that such a key is gone, so the key must stay
+     * gone.
      */
     static void deleteAgain(Draft draft, RunClock clock) {
         for (WriteSet.QualifiedKey place : clock.expired()) {

@@ -12,9 +12,9 @@ import java.util.function.Predicate;
 /**
  * A client column family as a program sees it.
  *
- * <p>Invariant: an expired key disappears only when it is deleted, so plain reads, old versions and
- * watches agree with programs. A call deletes the expired keys that it encounters; a query still
- * returns them.
+ * <p>Invariant: an expired key disappears only when it is deleted, so reads by clients, reads of
+ * old versions and watches agree with programs. A call deletes the expired keys that it encounters;
+ * a query still returns them.
  */
 record FamilyKeys(String family, StoredTable deadlines, RunClock clock, KvLimits limits)
         implements Keyspace {

@@ -24,8 +24,9 @@ final class HeldRanges implements HeldVersion {
     private final Function<KvView, StateView> opener;
 
     /**
-     * The window of the pinned state. The reference is soft, since every long scan holds a window,
-     * and it can be reloaded from the pinned state.
+     * The in-memory index of the pinned state's recent writes. Every long scan has one, so the
+     * reference is soft: if memory runs short, the index is freed, and later reloaded from the
+     * pinned state.
      */
     private volatile SoftReference<Window> window = new SoftReference<>(null);
 

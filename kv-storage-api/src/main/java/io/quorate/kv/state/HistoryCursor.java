@@ -91,7 +91,10 @@ final class HistoryCursor {
         return meta.isDeferred(version()) ? Write.Kind.DEFERRED : Write.Kind.PACKED;
     }
 
-    /** The last version in the current entry of the store. */
+    /**
+     * The last version in the store entry at the cursor, which holds several versions if it is a
+     * pack.
+     */
     long lastInEntry() {
         return versions.get(versions.size() - 1).number();
     }

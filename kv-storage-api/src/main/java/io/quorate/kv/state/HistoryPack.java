@@ -9,7 +9,8 @@ import java.util.function.BiConsumer;
 
 /**
  * The history records and images of consecutive versions, encoded as one entry of the store. It is
- * stored under the history key of its last version.
+ * stored under the history key of its last version. An image is an encoded old or new value of a
+ * key; see {@link Version}.
  *
  * <p>Format: the byte FF, with which no single history record begins. Then for each version its
  * number, its history record, the number of its keys, and an image for each key. Records and images

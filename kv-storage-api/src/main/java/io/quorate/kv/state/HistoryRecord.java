@@ -18,8 +18,8 @@ import java.util.function.BiConsumer;
  *
  * @param keys the keys that it wrote
  * @param ranges additional ranges that count as written, for conflict checks
- * @param imageBytes the size of the before-images; after the {@link VersionedStore#UPGRADE}, a put
- *     counts the size of its new value instead
+ * @param imageBytes the size of the before-images (the replaced values); after the {@link
+ *     VersionedStore#UPGRADE}, a put counts the size of its new value instead
  */
 record HistoryRecord(List<WrittenKey> keys, List<KeyRange> ranges, long imageBytes) {
 

@@ -6,8 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Writes history records and images to the store, and deletes them again. If the store permits it,
- * the small versions of a batch share a {@link HistoryPack}. Deferred writes are always in packs.
+ * Writes history records and images (the old or new values of keys) to the store, and deletes them
+ * again. If the store permits it, the small versions of a batch share a {@link HistoryPack}.
+ * Deferred writes are always in packs.
  *
  * <p>Invariant: versions are added and deleted in their order, and a pack contains all versions
  * between its first and its last one. Packs depend on how commands were batched, so they differ
@@ -64,7 +65,10 @@ final class HistoryWriter {
         totalWeight = 0;
     }
 
-    /** Accounts for the stored version at the cursor, whose record the caller has decoded. */
+    /**
+     * Rebuilds the list of packs at load time: adds the stored version at the cursor, if it is
+     * packed. The caller has already decoded its record.
+     */
     void load(HistoryCursor stored, HistoryRecord record) {
         stored.packed()
                 .ifPresent(version -> addToOpenPack(version, weight(record, version.images())));

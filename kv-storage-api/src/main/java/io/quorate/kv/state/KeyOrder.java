@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A sorted index of the keys of a segment. Range reads update it lazily, so it costs writes
- * nothing.
+ * A sorted index of the keys of a segment. Range reads update it lazily, so it adds no cost to
+ * writes.
  */
 final class KeyOrder {
 

@@ -6,11 +6,13 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /**
- * The keys of the hidden column family.
+ * The keys of the hidden column family, which holds the history, the sessions and the metadata of
+ * the state.
  *
  * <p>A before-image is the value that a key had before a version changed it. Its key is the
- * incarnation of the column family, then the client's key in an order-preserving encoding (a zero
- * byte becomes {@code 00 FF}, and {@code 00 00} ends the key), then the version.
+ * incarnation of the column family (the version that created it), then the client's key in an
+ * order-preserving encoding (a zero byte becomes {@code 00 FF}, and {@code 00 00} ends the key),
+ * then the version.
  */
 final class Layout {
 

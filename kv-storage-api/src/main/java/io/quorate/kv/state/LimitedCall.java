@@ -18,15 +18,19 @@ import java.util.Optional;
  * The command for a call that fails once it exceeds {@link Work#CALL_STEPS_MAX}, or changes more
  * than the leader has allowed.
  *
- * <p>A plain {@link KvCommand.Run} has no such limit, so that old logs keep their outcomes. A
- * limited call is a run of {@link #ID}, since released builds stop at a program that they lack, but
- * skip an unknown kind of command. Its first argument has the version of the program and the most
- * bytes that the call may change, in 4 bytes each, and then the name. The arguments of that program
- * follow.
+ * <p>A plain {@link KvCommand.Run} has no such limit, so that replaying an old log gives the same
+ * outcomes. A limited call is encoded as a run of the pseudo-program {@link #ID}, not as a new kind
+ * of command: older releases would skip an unknown kind of command and diverge, but they stop at a
+ * program that they lack. The first argument holds the version of the real program (4 bytes), the
+ * most bytes that the call may change (4 bytes), and the name of the real program. The arguments of
+ * the real program follow.
  */
 public final class LimitedCall {
 
-    /** The feature that all members must have before a limited call is proposed. */
+    /**
+     * The pseudo-program that marks a limited call. All members must support it before a limited
+     * call is proposed.
+     */
     public static final ProgramId ID = new ProgramId(Programs.LIMITED_CALL, 1);
 
     /**
@@ -40,8 +44,8 @@ public final class LimitedCall {
     private LimitedCall() {}
 
     /**
-     * Wraps a call in a limited call. A call of {@link TimeToLive} needs no limit, since it touches
-     * only one key.
+     * Wraps a call in a limited call. A call of {@link TimeToLive} is returned unchanged: it needs
+     * no limit, since it touches only one key.
      */
     public static KvCommand.Run of(KvCommand.Run run) {
         return of(run, ProgramContext.CHANGED_BYTES_MAX);
@@ -74,7 +78,10 @@ public final class LimitedCall {
         return new KvCommand.Run(form, arguments, run.limits(), run.members());
     }
 
-    /** The call that a command makes, whether it is limited or not; empty if it is malformed. */
+    /**
+     * Unwraps a limited call or a wake-up to the call of the real program. Returns any other
+     * command unchanged, and empty if the wrapper is malformed.
+     */
     public static Optional<KvCommand.Run> callIn(KvCommand.Run run) {
         if (!run.program().equals(ID) && !run.program().equals(WAKE_UP)) {
             return Optional.of(run);

@@ -1,9 +1,10 @@
 package io.quorate.kv.state;
 
 /**
- * A read has encountered a key that has expired by this node's clock, but that the group has not
- * expired yet. The node must not hide the key on its own, since another node could still return it.
- * So it waits for the leader's time tick, and reads again.
+ * A read has encountered an overdue key: a key that has expired by this node's clock, but that no
+ * replicated command has expired yet. The node must not hide the key on its own, since another node
+ * could still return it. So it waits for the leader's time tick (the command that expires keys),
+ * and reads again.
  */
 public final class OverdueException extends RuntimeException {
 

@@ -52,10 +52,16 @@ record PresentContents(KvContents unpacked, HeldState held) implements KvContent
         private final StateView state;
         private final Visitor target;
 
-        /** Null unless the current column family belongs to clients. */
+        /**
+         * Merges the deferred values into the current column family; null unless it is a client
+         * column family.
+         */
         private @Nullable WindowMerge values;
 
-        /** Null unless the current column family is {@link Layout#FAMILY}. */
+        /**
+         * Inserts the before-images of deferred writes; null unless the current column family is
+         * {@link Layout#FAMILY}.
+         */
         private @Nullable DeferredImages images;
 
         Merger(StateView state, Visitor target) {

@@ -31,7 +31,8 @@ record ProgramRun(
     private static final Pattern TABLE = Pattern.compile("[a-z0-9-]{1,24}");
 
     /**
-     * Runs the program. Throws if the store has failed, or a query has encountered an overdue key.
+     * Runs the program. Throws if the store has failed, or a query has encountered an overdue key
+     * (see {@link OverdueException}).
      */
     KvOutcome outcome(List<Bytes> arguments) {
         return outcomeOf(() -> program.run(this, arguments));

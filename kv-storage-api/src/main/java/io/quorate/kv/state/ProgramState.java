@@ -60,9 +60,9 @@ public final class ProgramState {
     }
 
     /**
-     * Sets the function that returns the version of a program that a call would run now, if that is
-     * known. With it, queries use a new version as soon as all members have it, and need not wait
-     * for a call.
+     * Sets the function that maps a program's name to the version that a call would run now, if
+     * that is known. This lets queries use a new version as soon as all members have it, instead of
+     * only after its first call.
      */
     public void setNextVersions(Function<String, Optional<ProgramId>> byName) {
         programQueries.setNextVersions(byName);
@@ -73,7 +73,10 @@ public final class ProgramState {
         return versions.available();
     }
 
-    /** The programs that the group has called, by name. {@link LimitedCall#ID} counts as one. */
+    /**
+     * The programs that the group has called, by name. The pseudo-program {@link LimitedCall#ID} is
+     * included, once it has been used.
+     */
     public Map<String, ProgramUse> used() {
         return versions.used();
     }
@@ -91,7 +94,10 @@ public final class ProgramState {
         return deadlines;
     }
 
-    /** The wake times of the stored state, by the name of the program. */
+    /**
+     * The time at which each program has asked to be woken, by program name, as of the stored
+     * state.
+     */
     public Map<String, Long> wakeTimes() {
         return storedWakeTimes;
     }
@@ -106,8 +112,8 @@ public final class ProgramState {
     }
 
     /**
-     * Publishes the deadlines to other threads. Called once changes are stored, and so visible to
-     * queries.
+     * Publishes the deadlines to other threads. Call this after the changes are stored, when
+     * queries can see them.
      */
     void publish(long groupMillis) {
         storedWakeTimes = wakeTimes.all();
@@ -131,12 +137,12 @@ public final class ProgramState {
     }
 
     /**
-     * Runs a program as a read-only query. Uses the version that the next call would run, or else
-     * that of the last call. If this node has neither, it uses its newest version that is later
-     * than that of the last call.
+     * Runs a program as a read-only query. Uses the program version that the next call would run,
+     * or else the version that the last call ran. If this node has neither, it uses its newest
+     * version, provided that this is newer than the version of the last call.
      *
      * @throws KvException if the program fails
-     * @throws ProgramMissingException if this node has no version that can read its data
+     * @throws ProgramMissingException if this node has no version that can read the program's data
      */
     public Bytes query(ProgramCall call, KvLimits limits, long nodeMillis) {
         return programQueries.query(call, limits, nodeMillis);

@@ -25,7 +25,7 @@ final class RangeSet {
     /** For each column family, a map from the beginning of each range to its end. */
     private final Map<String, TreeMap<Bytes, Optional<Bytes>>> families = new HashMap<>();
 
-    /** Splits off the first piece of a range that is not empty. */
+    /** Splits off the first {@link Piece} of {@code range}. The range must not be empty. */
     Piece firstPiece(KeyRange range) {
         TreeMap<Bytes, Optional<Bytes>> ends = endsOf(range);
         Map.Entry<Bytes, Optional<Bytes>> below = ends.floorEntry(range.begin());
@@ -34,7 +34,7 @@ final class RangeSet {
                 : split(range, false, Optional.ofNullable(ends.higherKey(range.begin())));
     }
 
-    /** Splits off the last piece of a range that is not empty. */
+    /** Splits off the last {@link Piece} of {@code range}. The range must not be empty. */
     Piece lastPiece(KeyRange range) {
         TreeMap<Bytes, Optional<Bytes>> ends = endsOf(range);
         Map.Entry<Bytes, Optional<Bytes>> below =

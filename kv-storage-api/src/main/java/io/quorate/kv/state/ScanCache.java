@@ -13,9 +13,9 @@ import java.util.function.Predicate;
  * Caches the ranges that one command has scanned in the underlying state, which does not change
  * during the command. The cache affects no result.
  *
- * <p>A store has to skip over deleted keys until it compacts them. That work cannot be charged,
- * since it differs between replicas. With this cache, a command that scans a range many times
- * causes that work only once.
+ * <p>A store has to skip over deleted keys until it compacts them. That work cannot count towards a
+ * program's work limit, since it differs between replicas. With this cache, a command that scans a
+ * range many times causes that work only once.
  */
 final class ScanCache {
 
@@ -56,7 +56,10 @@ final class ScanCache {
 
     private final Source source;
 
-    /** Replaced when it is full, so that a scan in progress can still use the old one. */
+    /**
+     * The cached data. When it is full, it is replaced instead of cleared, so that a scan in
+     * progress can still use the old object.
+     */
     private Contents contents = new Contents();
 
     ScanCache(Source source) {
@@ -64,8 +67,8 @@ final class ScanCache {
     }
 
     /**
-     * Visits the rows of a range in order, while the visitor returns true. The visitor may scan
-     * too.
+     * Visits the rows of a range in order, while the visitor returns true. The visitor may start a
+     * nested scan.
      */
     void forEach(KeyRange range, boolean reverse, Predicate<Row> visitor) {
         KeyRange rest = range;
@@ -110,7 +113,7 @@ final class ScanCache {
             this.visitor = visitor;
         }
 
-        /** Returns whether the visitor wants more. */
+        /** Reads the range, and returns whether the visitor wants more rows. */
         boolean run() {
             source.forEach(range, reverse, this);
             boolean isComplete = continues && rows <= ROWS_OF_READ_MAX;

@@ -7,11 +7,11 @@ import java.util.concurrent.atomic.AtomicIntegerArray;
 
 /**
  * Consecutive writes of the {@link Window}, stored in a few large arrays with a hash index of their
- * keys. Separate objects would live just long enough for the garbage collector to copy each of them
- * several times.
+ * keys. If each write were a separate object, it would live just long enough for the garbage
+ * collector to copy it several times.
  *
- * <p>One thread appends, and any thread reads without a lock: a write never changes, and is
- * published last, through {@link #slots} and {@link #size}.
+ * <p>One thread appends, and any thread reads without a lock: an appended write never changes, and
+ * it becomes visible through {@link #slots} and {@link #size} only after all its data is in place.
  */
 final class Segment {
 
@@ -77,8 +77,8 @@ final class Segment {
     }
 
     /**
-     * The next segment, sized for writes like those in this one, with capacity for a write of this
-     * size.
+     * Creates the next segment. It is sized for writes like those in this segment, and has room for
+     * at least one write of {@code bytes} bytes.
      */
     Segment next(int bytes) {
         int writes = Math.min(WRITES_MAX, Math.max(WRITES_MIN, 4 * size()));

@@ -96,8 +96,9 @@ final class Sessions {
     }
 
     /**
-     * Begins a call: renews its session, and deletes the outcomes that it acknowledges. Returns an
-     * outcome if the command must not be executed: the stored one for a retry, or an error.
+     * Begins a call: renews its session, and deletes the stored outcomes that the client
+     * acknowledges with this call. Returns an outcome if the command must not be executed: the
+     * stored one for a retry, or an error.
      */
     Optional<KvOutcome> begin(SessionCall call, Changes changes) {
         Session session = table.renew(call.session(), call.acknowledged(), new Rows(changes));

@@ -41,8 +41,9 @@ final class StateWriter {
     private TimeOffset timeOffset = TimeOffset.NONE;
 
     /**
-     * The offset for other threads. It is published after the group's time of its command, so that
-     * readers never combine it with an earlier time.
+     * The copy of the time offset that other threads read. When a command changes the offset, the
+     * group's time is published first, so that readers never combine the new offset with a time
+     * from before that command.
      */
     private volatile TimeOffset publishedOffset = TimeOffset.NONE;
 

@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * A table in a hidden column family, including its expired keys. Each key is stored as {@code r
- * key}, with its deadline and its value. The entries {@code d deadline key} index the keys that
- * expire, and {@code m} holds the {@link TableSummary}.
+ * A table in a hidden column family, including its expired keys. A one-letter prefix distinguishes
+ * the stored keys: {@code "r" + key} holds the deadline and the value of a key, {@code "d" +
+ * deadline + key} indexes the keys that expire, and {@code "m"} holds the {@link TableSummary}.
  *
  * <p>A table either belongs to a program, or holds the deadlines of one client column family. In
  * the second case, each value is the name of that column family.
@@ -61,7 +61,10 @@ record StoredTable(Draft draft, String family) {
                         visitor.entry(storedKey.slice(ROWS.size(), storedKey.size()), row));
     }
 
-    /** The deadlines of the column family that was created at a version. */
+    /**
+     * The table of deadlines for the client column family that was created at the version {@code
+     * incarnation}.
+     */
     static StoredTable ofDeadlines(Draft draft, long incarnation) {
         return new StoredTable(draft, deadlinesFamily(incarnation));
     }
@@ -153,8 +156,9 @@ record StoredTable(Draft draft, String family) {
     }
 
     /**
-     * Deletes expired keys, the oldest first, until the draft has reached a size. A table of
-     * deadlines also deletes the keys in its client column family.
+     * Deletes expired keys, the oldest first, until the draft's changes reach {@code
+     * draftBytesMax}. If this table holds the deadlines of a client column family, the keys are
+     * deleted from that column family too.
      */
     void expire(long nowMillis, long draftBytesMax) {
         // Starting at the next deadline avoids a scan over entries that were deleted earlier.

@@ -26,8 +26,8 @@ public record TimeOffset(long millis, List<Long> earlier) {
     private static final int EARLIER_MAX = 8;
 
     /**
-     * When clocks are stepped forward again, they may differ by this much from their earlier time,
-     * and still count as restored.
+     * The tolerance for recognizing that a backward step of the clocks was undone: after a forward
+     * step, the clocks may be this far behind their original time, and still count as restored.
      */
     private static final long DRIFT_MILLIS_MAX = 60_000;
 
@@ -36,9 +36,9 @@ public record TimeOffset(long millis, List<Long> earlier) {
     }
 
     /**
-     * The offset to add to the clocks for a timestamp. If the clocks have jumped forward far enough
-     * to undo a change of the offset, the earlier offset applies again. Otherwise the group's time
-     * would jump ahead, and keys would expire early.
+     * The offset to add to a node's clock to get the timestamp of a command. If the clocks have
+     * jumped forward far enough to undo a change of the offset, the earlier offset applies again.
+     * Otherwise the group's time would jump ahead, and keys would expire early.
      *
      * @param leadMillis how far the group's time is ahead of the clocks now
      */
@@ -53,7 +53,8 @@ public record TimeOffset(long millis, List<Long> earlier) {
     }
 
     /**
-     * Returns the new offset, with this one added to its earlier offsets.
+     * Returns an offset of {@code newMillis}. Its earlier offsets are taken from this object's
+     * current and earlier offsets, as far as they are smaller.
      *
      * @param toleranceMillis an earlier offset within this distance of the new one is forgotten
      */

@@ -47,7 +47,7 @@ final class VersionHistory {
         this.mayDefer = store.packsHistory() && store.defersWrites();
     }
 
-    /** Any thread may call this. */
+    /** The in-memory index of recent writes. Any thread may call this. */
     Window window() {
         return window;
     }
@@ -219,8 +219,9 @@ final class VersionHistory {
         if (defersWrites()) {
             changes.reserve(weight - kept.weight());
         }
-        // After the upgrade, delete all expired history at once. Its before-images are derived from
-        // stored values, which the deferred writes overwrite when they leave the window.
+        // After the upgrade, delete all expired history at once. The before-images of deferred
+        // writes are derived from the stored values, and become wrong when writes that leave the
+        // window overwrite those values.
         deleteExpired(upgraded ? Integer.MAX_VALUE : VersionedStore.DELETED_PER_COMMAND, changes);
     }
 
@@ -245,8 +246,9 @@ final class VersionHistory {
 
     /**
      * Deletes the before-images of a dropped column family, if the state is upgraded. A store that
-     * defers writes loses these images with the column family, so other stores must delete them to
-     * have the same contents. Images in packs stay stored, but {@link UnpackedContents} omits them.
+     * defers writes derives these images from the column family, and so loses them with it. Other
+     * stores must delete them to have the same contents. Images in packs stay stored, but {@link
+     * UnpackedContents} omits them.
      */
     void familyDropped(long incarnation, Changes changes) {
         if (upgraded) {

@@ -45,15 +45,19 @@ import java.util.function.Supplier;
 public final class VersionedStore {
 
     /**
-     * A {@link KvCommand.Run} of this name upgrades the state: from then on the window weighs a put
-     * by its own value, so a write needs no read. Clients cannot call it. It has the form of a
-     * program call because released builds stop at a program that they lack, but skip an unknown
-     * kind of command. Propose it only once all replicas support it. With an argument, it also sets
-     * the {@link TimeOffset}.
+     * A {@link KvCommand.Run} of this name upgrades the state: from then on, a put counts the size
+     * of its new value towards the history's size limit, not the size of the replaced value, so it
+     * need not read the old value. Clients cannot call it. It has the form of a program call
+     * because older releases would skip an unknown kind of command and diverge, but they stop at a
+     * program that they lack. Propose it only once all replicas support it. With an argument, it
+     * also sets the {@link TimeOffset}.
      */
     public static final ProgramId UPGRADE = new ProgramId(Programs.RESERVED_NAME, 2);
 
-    /** The most outdated versions that one command deletes before the {@link #UPGRADE}. */
+    /**
+     * The maximum number of versions that one command deletes from the history once they are no
+     * longer readable. Applies only before the {@link #UPGRADE}.
+     */
     public static final int DELETED_PER_COMMAND = 4;
 
     /** The size of changes at which a step of {@link #applyInSteps} ends. */
@@ -118,9 +122,9 @@ public final class VersionedStore {
     }
 
     /**
-     * As {@link #apply}, but in bounded memory: a small command may delete thousands of keys or a
-     * large value. Each step stores complete commands, so a crash or a failure of the store may
-     * leave only the first commands applied.
+     * As {@link #apply}, but stores the changes in several steps to bound the memory use, since
+     * even a small command may delete thousands of keys or a large value. Each step stores complete
+     * commands, so a crash or a failure of the store may leave only the first commands applied.
      */
     public List<KvOutcome> applyInSteps(List<PositionedCommand> commands) {
         return apply(commands, STEP_BYTES);
@@ -242,8 +246,8 @@ public final class VersionedStore {
     }
 
     /**
-     * The changes, a page at a time: the same on every replica that has applied them. A first
-     * version that does not exist yet gives an empty page.
+     * Reads one page of changes. The changes are the same on every replica that has applied them.
+     * If the query's first version does not exist yet, the page is empty.
      *
      * @throws KvException with {@link KvError.VersionTooOld} if the state before the first version
      *     is no longer kept; with {@link KvError.UnknownColumnFamily} if the column family did not

@@ -25,7 +25,7 @@ final class Window {
 
     static final Window EMPTY = new Window(List.of(), 0);
 
-    /** The oldest first. */
+    /** The segments, the oldest first. */
     private final List<Segment> segments;
 
     private final long droppedThrough;

@@ -4,8 +4,8 @@ import io.quorate.api.Bytes;
 import java.util.Optional;
 
 /**
- * Merges the stored entries of a range with the keys that a window has in it, and emits them in
- * order.
+ * Merges the stored entries of a range with the keys of that range that occur in a {@link Window},
+ * and emits the result in order.
  */
 final class WindowMerge implements Changes.Visitor {
 

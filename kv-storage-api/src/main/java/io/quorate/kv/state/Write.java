@@ -9,8 +9,8 @@ record Write(Segment segment, int index) {
     /** Where the new and the old value of the key are stored. */
     enum Kind {
         /**
-         * The image is the new value. It is written to the store when the version leaves the
-         * window.
+         * The write's {@link Write#image} is the new value. It is written to the store when the
+         * version leaves the window.
          */
         DEFERRED,
         /**
@@ -41,7 +41,7 @@ record Write(Segment segment, int index) {
         return kind() == Kind.DEFERRED;
     }
 
-    /** The result is a view of the segment's memory. */
+    /** The written key, as a view of the segment's memory rather than a copy. */
     Bytes key() {
         return segment.key(index);
     }

@@ -50,8 +50,8 @@ final class WriteSet implements Mutation.Handler<WriteSet> {
     private final List<KeyRange> ranges;
 
     /**
-     * The keys that were set and not removed by a later range delete; null until the first range
-     * delete.
+     * The keys that this transaction has set, and that no later range delete has removed; null
+     * until its first range delete.
      */
     private @Nullable TreeSet<QualifiedKey> uncleared;
 

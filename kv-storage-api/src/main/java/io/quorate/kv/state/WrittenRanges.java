@@ -44,7 +44,10 @@ final class WrittenRanges {
         byAge.add(new Written(version, range));
     }
 
-    /** The newest version that wrote into a range that is not empty; 0 if none did. */
+    /**
+     * The newest version that wrote into {@code range}, or 0 if none did. The range must not be
+     * empty.
+     */
     long newestIn(KeyRange range) {
         TreeMap<Bytes, Long> family = boundaries.get(range.columnFamily());
         if (family == null) {

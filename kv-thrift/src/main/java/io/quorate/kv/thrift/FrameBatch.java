@@ -36,8 +36,8 @@ final class FrameBatch {
             writeGathered();
         }
         if (gathered == null) {
-            // Starts small and grows, because the channel's backpressure counts written bytes, not
-            // buffer capacity.
+            // Start with a small buffer and let it grow: the channel's backpressure counts only
+            // written bytes, so it would not limit unused buffer capacity.
             gathered = channel.alloc().ioBuffer(bytes, BUFFER_BYTES_MAX);
         }
         gathered.writeInt(frame.length()).writeBytes(frame.getArray(), 0, frame.length());

@@ -227,7 +227,7 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
         try {
             writeAnswers();
         } catch (OutOfMemoryError e) {
-            // Replies were lost, so the client must not wait for them.
+            // Replies were lost. Close the connection, so that the client does not wait for them.
             LOG.error("closing the connection of {}", channel.remoteAddress(), e);
             channel.close();
         }

@@ -112,7 +112,7 @@ final class ThriftConnection implements KvConnection {
         try {
             last.closeFuture().get(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException e) {
-            // The threads stop by themselves.
+            // Stop waiting: the client's threads stop by themselves.
             return;
         }
     }

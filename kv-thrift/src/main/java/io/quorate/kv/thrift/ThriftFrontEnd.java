@@ -46,7 +46,10 @@ final class ThriftFrontEnd implements KvFrontEnd {
      */
     private static final int SKIPPED_BYTES_MAX = 256 << 20;
 
-    /** How long a surplus connection stays open, so that its first calls get an error. */
+    /**
+     * How long a connection beyond the connection limit stays open, so that its first calls get an
+     * error reply.
+     */
     private static final long SURPLUS_SECONDS = 3;
 
     private final FrontEndContext context;
@@ -95,7 +98,8 @@ final class ThriftFrontEnd implements KvFrontEnd {
                     .syncUninterruptibly()
                     .channel();
         } catch (Exception | Error e) {
-            // Netty rethrows the JDK's exceptions, checked ones too.
+            // The catch is this broad because Netty rethrows the JDK's checked exceptions without
+            // declaring them.
             threads.shutdownGracefully(0, 0, TimeUnit.SECONDS);
             throw context.bindFailure(e);
         }
@@ -188,7 +192,8 @@ final class ThriftFrontEnd implements KvFrontEnd {
         }
         List<ChannelFuture> ends = new ArrayList<>();
         connections.keySet().forEach(channel -> ends.add(channel.close()));
-        // Waits first, because stopping the event loops drops the replies that are not written yet.
+        // Wait for the connections to close first, because stopping the event loops drops the
+        // replies that are not written yet.
         ends.forEach(end -> end.awaitUninterruptibly(CLOSE_NANOS, TimeUnit.NANOSECONDS));
         threads.shutdownGracefully(0, 2, TimeUnit.SECONDS)
                 .awaitUninterruptibly(5, TimeUnit.SECONDS);

@@ -53,8 +53,8 @@ final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
     private static final int REPLY_BYTES_MAX = 64 << 20;
 
     /**
-     * The connect timeout. It is short because a node may name a leader whose address is
-     * unreachable from here.
+     * The connect timeout. It is short because a node may redirect the client to a leader whose
+     * address the client cannot reach.
      */
     private static final int CONNECT_MILLIS_MAX = 3_000;
 
@@ -75,7 +75,10 @@ final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
     private boolean ready;
     private boolean pingSent;
 
-    /** Why calls are no longer sent. Callers read it once the event loop has stopped. */
+    /**
+     * Why the link has closed; it becomes the error message of calls that were not sent. It is
+     * volatile because calling threads read it once the event loop has stopped.
+     */
     private volatile String closeReason = "the client is closed";
 
     private ThriftLink(
@@ -231,8 +234,8 @@ final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
     }
 
     /**
-     * Sends calls while the channel is writable. The others stay unsent, so they can time out
-     * without an unknown outcome.
+     * Sends calls while the channel is writable. The remaining calls stay queued, so if they time
+     * out, they are known to have had no effect.
      */
     private void send() {
         Channel socket = channel;
