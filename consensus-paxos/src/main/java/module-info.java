@@ -1,4 +1,7 @@
-/** Multi-Paxos, as a pure core on the common host. */
+/**
+ * The Multi-Paxos engine: a deterministic protocol core without I/O, run by Quorate's shared
+ * runtime.
+ */
 module io.quorate.paxos {
     requires transitive io.quorate.api;
     requires io.quorate.runtime;

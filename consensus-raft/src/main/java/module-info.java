@@ -1,4 +1,4 @@
-/** Raft, as a pure core on the common host. */
+/** The Raft engine: a deterministic protocol core without I/O, run by Quorate's shared runtime. */
 module io.quorate.raft {
     requires transitive io.quorate.api;
     requires transitive io.quorate.runtime;

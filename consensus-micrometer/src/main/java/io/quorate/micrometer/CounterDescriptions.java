@@ -7,7 +7,10 @@ final class CounterDescriptions {
 
     private CounterDescriptions() {}
 
-    /** A counter of a third-party engine is described by its name. */
+    /**
+     * Returns a counter's description. An unknown counter, such as one of a third-party engine,
+     * gets a generic description that contains its name.
+     */
     static String of(String counter) {
         return switch (counter) {
             case "proposals" -> "Commands proposed at this node.";

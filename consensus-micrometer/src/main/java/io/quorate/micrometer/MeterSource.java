@@ -16,7 +16,7 @@ public interface MeterSource {
     /** The counters of the engine, by name. */
     Map<String, Long> counters();
 
-    /** The links of the transport. */
+    /** The state of the transport's connection to each peer. */
     List<PeerLink> links();
 
     /** Whether the replica takes part in its group. */

@@ -22,7 +22,8 @@ import java.util.stream.Collectors;
 
 /**
  * The meters of one replica in one registry: its status, its engine's counters, and its peers. This
- * class is for hosts that assemble a replica themselves; applications use {@link ReplicaMetrics}.
+ * class is for code that assembles a replica from its parts, as a server does; applications use
+ * {@link ReplicaMetrics}.
  */
 public final class ReplicaMeters implements AutoCloseable {
 
@@ -34,7 +35,10 @@ public final class ReplicaMeters implements AutoCloseable {
     private final Map<NodeId, List<Meter>> peers = new HashMap<>();
     private boolean isClosed;
 
-    /** Registers the meters of the status; {@link #update} registers the others. */
+    /**
+     * Registers the gauges for the replica's status. The meters for engine counters and peers are
+     * registered by {@link #update}.
+     */
     public ReplicaMeters(MeterRegistry registry, Tags common, MeterSource source) {
         this.registry = registry;
         this.common = common;
@@ -161,7 +165,8 @@ public final class ReplicaMeters implements AutoCloseable {
     }
 
     private Meter counter(String name, String description, Tags tags, DoubleSupplier value) {
-        // The registry refers weakly to the object that it samples, so that cannot be the lambda.
+        // The registry holds only a weak reference to the sampled object. So sample this
+        // ReplicaMeters instead of the supplier, which could be garbage collected.
         return FunctionCounter.builder("quorate." + name, this, meters -> value.getAsDouble())
                 .description(description)
                 .tags(common.and(tags))
@@ -179,7 +184,10 @@ public final class ReplicaMeters implements AutoCloseable {
         }
     }
 
-    /** The meters of the link to a peer. Until it exists, its gauges are NaN and its counters 0. */
+    /**
+     * The meters of the link to a peer. Until the link exists, its gauges are NaN and its counters
+     * 0.
+     */
     private final class Link {
         private final NodeId node;
         private final Tags tags;

@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * The metrics of a {@link Replica}, under the names that the server uses. They follow changes of
- * members and of engine.
+ * Binds the metrics of a {@link Replica} to a registry, under the same names as in Quorate's
+ * server. Meters are added and removed when the membership or the engine changes.
  *
  * <pre>{@code
  * new ReplicaMetrics(replica).bindTo(registry);

@@ -20,7 +20,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
-/** Creates mock engines: a {@link MockCore} on the shared host. */
+/** Creates mock engines: each is a {@link MockCore}, run by Quorate's shared runtime. */
 public final class MockEngineProvider implements EngineProvider {
 
     private static final String MODE = "mode";
@@ -50,8 +50,9 @@ public final class MockEngineProvider implements EngineProvider {
     }
 
     /**
-     * Stays 1 when the messages change. Nodes compare the version of a cluster's first engine even
-     * after a switch to another one, so raising it would break rolling upgrades of such a cluster.
+     * Always 1, even if the mock's message format changes. Nodes compare the protocol version of
+     * the engine that their cluster was created with, even after a switch to another engine. So
+     * raising it would break rolling upgrades of clusters that started with the mock engine.
      */
     @Override
     public int protocolVersion() {

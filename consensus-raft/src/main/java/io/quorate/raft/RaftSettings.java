@@ -208,7 +208,7 @@ final class RaftSettings {
                         CatchUpLog.bytesMax(settings, Runtime.getRuntime().maxMemory())));
     }
 
-    /** Rounded up, so that a longer duration is never fewer ticks. */
+    /** Converts a duration setting to ticks, rounding up. */
     private static int ticks(String key, Settings settings) {
         long tick = tick(settings).toNanos();
         return Math.toIntExact((settings.duration(key).toNanos() + tick - 1) / tick);

@@ -161,7 +161,7 @@ final class Leader {
 
     void addRead(long id, long committed) {
         // Wait for this epoch's first entry too: until it is committed, the leader does not know
-        // which entries of earlier epochs are.
+        // which entries of earlier epochs are committed.
         reads.add(new PendingRead(id, Math.max(committed, openingPosition), round + 1));
         requestRound();
     }

@@ -289,7 +289,8 @@ public final class MockCore implements PlainCore<MockMessage> {
         while (decided < last) {
             Entry entry = log.entry(decided + 1);
             if (entry == null) {
-                // Wait for the state machine, or a replay would pull the entire log into memory.
+                // Load more entries only when the state machine has applied all earlier ones.
+                // Otherwise a replay would pull the entire log into memory.
                 if (applied == decided) {
                     log.load(decided + 1, effects);
                 }

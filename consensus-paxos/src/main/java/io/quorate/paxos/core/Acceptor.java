@@ -56,7 +56,7 @@ final class Acceptor implements Records.Replay {
 
     // ---- recovery ----
 
-    /** Called before the replay, so that the values which the snapshot contains stay on disk. */
+    /** Called before the replay, so that it does not cache the values that the snapshot covers. */
     void restored(long snapshot) {
         slots.decidedUpTo(snapshot);
     }
@@ -288,8 +288,9 @@ final class Acceptor implements Records.Replay {
     }
 
     /**
-     * Whether the records that are not durable yet exceed their size limit. The limit of {@link
-     * #isFull} misses those whose values other nodes have already decided.
+     * Whether the records that are not durable yet exceed their size limit. {@link #isFull} alone
+     * is not enough: it counts only undecided values, and other nodes can decide a value before
+     * this node's disk has synced it.
      */
     boolean isDiskBehind() {
         return unsyncedBytes > 4 * config.windowBytes();
@@ -433,13 +434,14 @@ final class Acceptor implements Records.Replay {
     }
 
     /**
-     * Writes a checkpoint after each window of decided slots. After a crash, the state machine may
-     * be far behind the log, and every slot that is not known to be chosen must be reported and
-     * proposed again.
+     * Writes a checkpoint record each time another {@link PaxosConfig#window} of slots is decided.
+     * This bounds the work after a crash: the state machine may then be far behind the log, and
+     * phase 1 must report and propose again every slot that is not known to be chosen.
      *
      * @param snapshot the position of the current snapshot
-     * @param configuration the slot of the last decided configuration. A restart must know that it
-     *     is chosen, since the members before it may be gone
+     * @param configuration the slot of the last decided configuration. A new configuration also
+     *     triggers a checkpoint: a restart must know that it is chosen, since the previous members
+     *     may be gone
      */
     void checkpointIfDue(
             long decided, long snapshot, long configuration, Effects<PaxosMessage> effects) {
@@ -447,15 +449,16 @@ final class Acceptor implements Records.Replay {
                 configuration > Math.max(checkpointDecided, snapshot)
                         || decided - Math.max(checkpointDecided, snapshot) >= config.window()
                         || slots.decidedBytes() - checkpointBytes >= config.windowBytes();
-        // Write no checkpoint if slots beyond the snapshot were trimmed, as a restart may do with
-        // applied slots: a log must not begin after its snapshot.
+        // A restart may trim applied slots beyond the snapshot. Write no checkpoint in that case:
+        // it would record a log that begins after the end of its snapshot, leaving a gap.
         if (isDue && decided > checkpointDecided && trimmed <= snapshot) {
             checkpoint(decided, effects);
         }
     }
 
     private void checkpoint(long decided, Effects<PaxosMessage> effects) {
-        // During a replay, the learner is still behind the last checkpoint.
+        // Never lower the decided position: after a restart, the learner may still be behind the
+        // last checkpoint.
         checkpointDecided = Math.max(checkpointDecided, decided);
         append(Records.checkpoint(promised, trimmed, checkpointDecided), effects);
         checkpointLsn = newestLsn;

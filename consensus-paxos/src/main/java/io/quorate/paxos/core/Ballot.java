@@ -46,7 +46,7 @@ public final class Ballot {
         return ballot == NONE || (round(ballot) > 0 && ballot > 0 && (ballot & NodeId.MAX) != 0);
     }
 
-    /** The ballot as {@code round.node}, for messages. */
+    /** Formats the ballot as {@code round.node}, for log and status text. */
     static String text(long ballot) {
         return ballot == NONE ? "none" : round(ballot) + "." + (ballot & NodeId.MAX);
     }

@@ -29,14 +29,16 @@ import org.jspecify.annotations.Nullable;
 final class Candidate {
 
     /**
-     * A sync that took longer than this many timeouts was a stall, and does not predict how long
-     * the next one takes.
+     * Caps the extra time that phase 1 allows for the voters' disk syncs, as a multiple of its
+     * timeout. If this node's own sync took longer, that was a stall, which does not predict the
+     * next sync.
      */
     private static final int SYNC_TIMEOUTS_MAX = 5;
 
     /**
      * What the voters have reported about one slot: the best report, the nodes that have its value,
-     * and the highest ballot of any report. A chosen value is best, then the highest ballot.
+     * and the highest ballot of any report. A report of a chosen value is best; otherwise the
+     * report with the highest ballot is.
      */
     private static final class Best {
         private Report report;
@@ -67,10 +69,16 @@ final class Candidate {
     /** How long this node's own promise took to sync. The voters' disks are likely as slow. */
     private int syncTicks;
 
-    /** The ticks at which missing values were requested again, each time from other holders. */
+    /**
+     * How often the missing values were requested again. It selects which of the nodes that have a
+     * value is asked, so that each retry goes to the next one.
+     */
     private int fetchTicks;
 
-    /** No value below this slot was missing at the last search. */
+    /**
+     * Where the next search for missing values starts. At the last search, no value below this slot
+     * was missing.
+     */
     private long searchFrom;
 
     /**
@@ -275,7 +283,10 @@ final class Candidate {
         return false;
     }
 
-    /** Makes {@link #missing} name other nodes, since the last ones have not replied. */
+    /**
+     * Makes {@link #missing} pick the next node that has each value, because the nodes asked last
+     * have not replied.
+     */
     void changeHolders() {
         fetchTicks++;
     }

@@ -19,8 +19,8 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fetches chosen values that this node has missed from other nodes, and serves the same to them. It
- * also takes, installs and offers snapshots.
+ * Fetches chosen values that this node has missed from other nodes, and serves chosen values to
+ * nodes that have missed them. It also takes, installs and offers snapshots.
  */
 final class CatchUp {
 
@@ -96,8 +96,9 @@ final class CatchUp {
     }
 
     /**
-     * Requests a single slot from time to time while this node applies its backlog, so that the
-     * peer that sent the snapshot keeps the slots that this node still needs.
+     * Sends a keep-alive, in the form of a request for one slot, to the peer whose snapshot this
+     * node has installed. While this node applies its backlog it requests nothing else, and without
+     * contact that peer would drop the slots that this node still needs.
      */
     private void remindOrigin(Effects<PaxosMessage> effects) {
         if (!origin.isInstalling() && clock.now() % config.electionTicks() == 0) {
@@ -302,7 +303,7 @@ final class CatchUp {
         dropUpTo(Math.min(snapshotPosition, wantedFrom - 1), effects);
     }
 
-    /** Keeps no more slots for peers that got a snapshot. */
+    /** Stops retaining slots for peers that are catching up from a snapshot. */
     void forgetPeers() {
         keptLog.clear();
     }

@@ -32,7 +32,7 @@ final class Configurations {
         decided.put(initial.version(), initial);
     }
 
-    /** The newest decided configuration. It governs the slot after the newest decided one. */
+    /** The newest decided configuration. It governs the first undecided slot. */
     Configuration current() {
         return decided.lastEntry().getValue();
     }

@@ -68,7 +68,9 @@ final class ElectionTimer {
         return Ballot.after(Math.max(highestSeen, node.acceptor().promised()), node.self());
     }
 
-    /** How many upcoming ticks this timer has nothing to do in, unless a message arrives. */
+    /**
+     * The number of upcoming ticks in which this timer has nothing to do, unless a message arrives.
+     */
     long quietTicks() {
         long end = probing == Ballot.NONE ? electionAt : probeEndsAt;
         long most = 2L * config.heartbeatTicks();
@@ -134,7 +136,10 @@ final class ElectionTimer {
         return backoff.lengthen(config.electionTicks());
     }
 
-    /** Gives the candidate that has this node's promise more time, since it is still at work. */
+    /**
+     * Restarts the election timeout if no leader is known. Called for each {@code Prepare} of the
+     * promised ballot, which shows that its candidate is still running phase 1.
+     */
     void onPrepare() {
         if (leader.id().isEmpty()) {
             candidateExpiresAt = clock.now() + config.electionTicks();

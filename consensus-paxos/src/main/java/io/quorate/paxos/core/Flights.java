@@ -40,8 +40,8 @@ final class Flights {
     }
 
     /**
-     * Starts to track the proposals above slot {@code base}, which the quorums {@code deciding}
-     * will choose.
+     * Starts to track the proposals above slot {@code base}. Each is chosen once an accept quorum
+     * of {@code deciding} has accepted it.
      */
     void begin(long base, Quorums deciding) {
         check(open.isEmpty(), "proposals in bounds: %d open, base %d", open.first(), base);

@@ -12,14 +12,14 @@ import java.util.TreeMap;
  *
  * <p>A voter confirms proposals in the order of their arrival. So on a link that preserves order,
  * one newer confirmation proves a loss. On a link that reorders, a proposal that seemed lost may
- * still arrive. Each time that happens, the number of newer messages that must be acknowledged
- * before a resend doubles.
+ * still arrive. So a proposal is resent only after the voter has acknowledged a certain number of
+ * newer messages, and that number doubles each time a resend turns out to be unnecessary.
  */
 final class Holes {
 
     /**
-     * How many times a slot is resent because the voter has confirmed later slots. After that, only
-     * a timeout resends the slot.
+     * The maximum number of times that a slot is resent because the voter has confirmed later
+     * slots. After that, only a timeout resends the slot.
      */
     static final int TIMES_MAX = 3;
 

@@ -3,14 +3,15 @@ package io.quorate.paxos.core;
 import java.util.List;
 
 /**
- * A value in a slot, with the ballot it was proposed in. There is one value at most for a slot and
- * a ballot.
+ * A value in a slot, with the ballot it was proposed in. A slot and a ballot together identify at
+ * most one value.
  *
- * @param era the version of the configuration that, according to its leader, governs the slot
+ * @param era the version of the configuration that governs the slot, according to the leader that
+ *     proposed the value
  */
 public record Item(long slot, long ballot, long era, Value value) {
 
-    /** The count and the range of the slots, for messages. */
+    /** Formats the count and the range of the items' slots, for {@code toString}. */
     static String slots(List<Item> items) {
         return items.isEmpty()
                 ? "no slots"

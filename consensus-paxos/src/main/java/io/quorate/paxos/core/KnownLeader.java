@@ -76,7 +76,10 @@ final class KnownLeader {
         own = started;
     }
 
-    /** Forgets a leader that has timed out. Its replies to earlier reads may still arrive. */
+    /**
+     * Forgets a leader that has timed out. Its replies to earlier read index requests may still
+     * arrive.
+     */
     void forget() {
         id = Optional.empty();
     }

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * The state of phase 2 for one ballot: the leader's proposals, its peers' progress, its reads and
  * its lease.
  *
- * <p>Invariant: a slot gets one value in a ballot. No slot is proposed at or below the base, or
- * beyond the window.
+ * <p>Invariant: a slot gets one value in a ballot. No slot is proposed at or below {@link #floor},
+ * or beyond the window of slots that may be in flight.
  */
 final class Leadership {
 
@@ -99,7 +99,8 @@ final class Leadership {
     /**
      * Starts phase 2 under a configuration whose prepare quorum has promised. Proposes again all
      * values that may have been chosen before. Unless they end with a new configuration, it then
-     * proposes a barrier, whose decision shows that all earlier slots are recovered.
+     * proposes a barrier: a marker value, like the no-op of a new Raft leader. Once the barrier is
+     * decided, all earlier slots are recovered.
      */
     void enter(Candidate won, List<Value> plan, long now) {
         long version = won.configuration().version();
@@ -140,8 +141,8 @@ final class Leadership {
 
     /**
      * Proposes a new configuration. No later slot is proposed until it is chosen and its prepare
-     * quorum has promised. Leases end, because a rival may get promises from the new members once
-     * they are chosen.
+     * quorum has promised. Read leases end, because once the configuration is chosen, another
+     * candidate could win phase 1 among the new members.
      */
     void propose(List<Member> members, String quorum, long now, Effects<PaxosMessage> effects) {
         check(isComplete(), "no members skipped: chosen %d, barrier %d", committed(), barrier);

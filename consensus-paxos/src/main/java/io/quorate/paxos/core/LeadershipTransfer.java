@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 final class LeadershipTransfer {
 
     /**
-     * @param id the ID of the request; null for a takeover by priority
+     * @param id the ID of the request; null for an automatic transfer to a node with a higher
+     *     priority
      */
     private record Running(@Nullable Long id, NodeId target, long deadline) {}
 
@@ -68,7 +69,9 @@ final class LeadershipTransfer {
         }
     }
 
-    /** Starts a transfer to {@code target} for a takeover by priority. */
+    /**
+     * Starts an automatic transfer to {@code target}, which has a higher priority than this node.
+     */
     void begin(NodeId target) {
         check(running == null, "every request is answered: a transfer would be forgotten");
         running = new Running(null, target, node.clock().now() + node.config().electionTicks());

@@ -13,8 +13,9 @@ import java.util.ArrayDeque;
  *
  * <p>Invariant: positions are handed to the state machine in order, without a gap.
  *
- * <p>Invariant: a slot is marked as chosen only if its value was accepted here in the ballot whose
- * leader reports it as chosen, or if a node that knows it as chosen has sent it.
+ * <p>Invariant: a slot is marked as chosen in only two cases: this node accepted its value in the
+ * same ballot in which the leader reports the slot as chosen, or another node has sent the value as
+ * a chosen one.
  */
 final class Learner {
 
@@ -30,7 +31,10 @@ final class Learner {
     private long applied;
     private long known;
 
-    /** All slots up to this one are chosen. It saves {@link #firstMissing} a long search. */
+    /**
+     * All slots up to this one are chosen. {@link #firstMissing} starts its search here instead of
+     * scanning them all.
+     */
     private long chosen;
 
     /**

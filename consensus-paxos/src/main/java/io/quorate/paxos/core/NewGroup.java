@@ -14,7 +14,8 @@ public final class NewGroup {
     /**
      * The initial content of each member's storage.
      *
-     * @param position the slot that counts as the last one in the state
+     * @param position the slot that the existing state counts as applied up to; the log starts
+     *     after it
      * @param quorum the kind of quorums, see {@link Quorums#of}
      */
     public static Beginning behind(long position, Membership members, String quorum) {

@@ -17,11 +17,12 @@ import io.quorate.runtime.core.Priority;
  * @param snapshotSlots after how many applied slots a snapshot of a small state is taken
  * @param keptSlots how many slots that a snapshot contains stay in the log, for nodes that lag
  *     slightly
- * @param catchUpBytes how many more bytes of slots stay for a node that was sent a snapshot
+ * @param catchUpBytes how many bytes of slots stay in the log beyond {@code keptSlots}, so that a
+ *     node that was sent a snapshot can catch up from there
  * @param priority 0 never leads; a higher priority, up to {@link Priority#MAX}, shortens the
  *     election timeout
- * @param leasePercent how much of the time of a lease promise a leader relies on, in percent; 0
- *     turns leases off
+ * @param leasePercent the length of a leader's lease, as a percentage of the time for which voters
+ *     promise not to support another leader; 0 turns leases off
  */
 public record PaxosConfig(
         int heartbeatTicks,

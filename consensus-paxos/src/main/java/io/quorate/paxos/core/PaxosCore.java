@@ -25,9 +25,10 @@ import java.util.SplittableRandom;
  * A replica of Multi-Paxos: acceptor, learner, and at times candidate or proposer. This class
  * connects its parts, and passes each input to the part that handles it.
  *
- * <p>A candidate probes, promises its own new ballot durably, and collects promises from a prepare
- * quorum, once for all slots. It proposes the reported values again, fills holes, and then decides
- * each slot with an accept quorum, in any order. The state machine gets the slots in order.
+ * <p>A candidate first checks that it could win (a probe, like Raft's pre-vote). It then promises
+ * its own new ballot durably, and collects promises from a prepare quorum, once for all slots. It
+ * proposes the reported values again, fills holes with no-ops, and then decides each slot with an
+ * accept quorum, in any order. The state machine gets the slots in order.
  */
 public final class PaxosCore implements ProtocolCore<PaxosMessage> {
 

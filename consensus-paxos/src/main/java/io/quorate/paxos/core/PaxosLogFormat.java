@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The records of Multi-Paxos as the repair of a damaged log needs them. A slot and a ballot
+ * Interprets the log records of Multi-Paxos for the repair of a damaged log. A slot and a ballot
  * identify one value.
  */
 public final class PaxosLogFormat implements LogFormat {
@@ -96,7 +96,7 @@ public final class PaxosLogFormat implements LogFormat {
         return records;
     }
 
-    /** The promise and the checkpoint at the end of a log. */
+    /** Replays a log to find its highest promise and its last checkpoint. */
     private static final class Replay implements Records.Replay {
 
         private long promised;

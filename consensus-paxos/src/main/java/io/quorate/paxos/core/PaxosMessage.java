@@ -57,7 +57,8 @@ public sealed interface PaxosMessage {
 
     /**
      * Phase 1b: the promise, with reports of the values that the sender has accepted in the slots
-     * [{@code from}, {@code next}). It omits the slots that the sender knows to be decided.
+     * from {@code from} up to but excluding {@code next}. It omits the slots that the sender knows
+     * to be decided.
      *
      * @param next the first slot of the next part of the report; 0 if the report is complete
      * @param decided the sender has the chosen values of all slots up to this one

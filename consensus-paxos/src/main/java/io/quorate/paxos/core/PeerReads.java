@@ -35,8 +35,9 @@ final class PeerReads {
         PendingRead(long deadline, Configuration configuration) {
             this.deadline = deadline;
             this.configuration = configuration;
-            // Start at the configuration's own slot: its voters may not have accepted the slots up
-            // to there, and would not report them.
+            // The read index is at least the slot in which the configuration was decided. The slots
+            // up to that one were chosen by earlier voters, so the current voters may not report
+            // them.
             this.newest = configuration.version();
         }
     }

@@ -86,7 +86,7 @@ final class PriorityTakeover {
         }
     }
 
-    // ---- on the others ----
+    // ---- on the followers ----
 
     void onPriorityQuery(NodeId from, PriorityQuery query, Effects<PaxosMessage> effects) {
         if (node.isVoter()

@@ -86,8 +86,9 @@ final class Proposer {
     }
 
     /**
-     * Whether this node has applied its backlog, and lacks decided slots that no reachable peer
-     * has.
+     * Whether this leader is blocked by a missing slot that was decided before its phase 2 began,
+     * and no reachable peer is known to have all those slots. It must then run phase 1 again. The
+     * check runs only once every four election timeouts.
      */
     boolean isStuck() {
         long now = node.clock().now();
@@ -103,7 +104,10 @@ final class Proposer {
         return leadership.chosenNext().map(next -> !next.isVoter(node.self())).orElse(false);
     }
 
-    /** Whether this node is removed, and has waited long enough for a successor. */
+    /**
+     * Whether this node was removed from the voters, and the deadline for a successor to take over
+     * has passed.
+     */
     boolean isOverdue() {
         return leaveAt != 0 && node.clock().now() >= leaveAt;
     }
@@ -160,7 +164,10 @@ final class Proposer {
         }
     }
 
-    /** How many upcoming ticks the proposer has nothing to do in, unless a message arrives. */
+    /**
+     * The number of upcoming ticks in which the proposer has nothing to do, unless a message
+     * arrives.
+     */
     long quietTicks() {
         long now = node.clock().now();
         int heartbeat = pace.intervalTicks(now);

@@ -21,7 +21,7 @@ import java.util.Map;
  */
 public final class Quorums {
 
-    /** The most voters, since a set of voters is a bit mask in a long. */
+    /** The maximum number of voters, since a set of voters is a bit mask in a long. */
     static final int VOTERS_MAX = 63;
 
     private final List<NodeId> voters;
@@ -79,9 +79,10 @@ public final class Quorums {
      * <ul>
      *   <li>{@code majority}: more than half; with an even number of voters, from four on, half of
      *       them suffice to accept
-     *   <li>{@code simple:p,a}: any p voters prepare, any a voters accept; a ≥ 2, since otherwise
-     *       one lost disk would lose data
-     *   <li>{@code grid:RxC}: the voters in R ≥ 2 rows of C; a row prepares, a column accepts
+     *   <li>{@code simple:p,a}: any p voters are a prepare quorum, and any a voters an accept
+     *       quorum; a ≥ 2, since otherwise one lost disk would lose data
+     *   <li>{@code grid:RxC}: the voters in R ≥ 2 rows of C; any full row is a prepare quorum, any
+     *       full column an accept quorum
      *   <li>{@code weighted:id=w,…}: more than half of the weight
      * </ul>
      *

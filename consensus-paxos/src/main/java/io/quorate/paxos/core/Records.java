@@ -41,8 +41,8 @@ final class Records {
     }
 
     /**
-     * A reader that rebuilds the acceptor's state, at a restart or for the repair of a log. It
-     * holds the rules for which records raise the promise.
+     * A reader that rebuilds the acceptor's state, at a restart or for the repair of a log. Its
+     * default methods define which records raise the promised ballot.
      */
     interface Replay extends Reader {
 

@@ -223,7 +223,10 @@ final class Roles {
         return preparing.isRunning() || (proposer != null && proposer.hasWork());
     }
 
-    /** How many upcoming ticks the current role has nothing to do in, unless a message arrives. */
+    /**
+     * The number of upcoming ticks in which the current role has nothing to do, unless a message
+     * arrives.
+     */
     long quietTicks() {
         if (preparing.isRunning()) {
             return 0;

@@ -7,14 +7,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The peer whose snapshot this node is installing, or has installed and is catching up from. Only
- * that peer keeps the slots after the snapshot, and any other would offer a new one. So this node
- * stays with it while it responds.
+ * that peer retains the slots after the snapshot for this node; any other peer would offer a new
+ * snapshot instead. So this node keeps fetching from that peer as long as it responds.
  */
 final class SnapshotOrigin {
 
     /**
-     * The shortest timeout for that peer: several times the interval at which a host repeats its
-     * offer during a transfer.
+     * The minimum time of silence after which this node gives up on the peer. It is several times
+     * the interval at which a sender repeats its snapshot offer during a transfer.
      */
     private static final Duration TIMEOUT_MIN = Duration.ofSeconds(3);
 

@@ -4,10 +4,11 @@ import io.quorate.api.NodeId;
 import io.quorate.runtime.core.LeasePromise;
 
 /**
- * Decides which candidates this node may promise a ballot to, given its lease promise.
+ * Decides which candidates this node may promise a ballot to. Its {@link LeasePromise} to the
+ * current leader forbids supporting other candidates for a while.
  *
- * <p>Invariant: while its lease promise lasts, it supports only the node whose ballot it has
- * promised, or the successor that this leader has named.
+ * <p>Invariant: while its lease promise lasts, this node supports only the leader whose ballot it
+ * has promised, or the successor to which that leader is transferring leadership.
  */
 final class Support {
 

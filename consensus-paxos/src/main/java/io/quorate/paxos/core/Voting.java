@@ -75,7 +75,10 @@ final class Voting {
                         node.configurations().current()));
     }
 
-    /** Sends a candidate the values that it requests from this node's report. */
+    /**
+     * Sends a candidate the values that it requests. This node's promise listed them without their
+     * payloads.
+     */
     void onFetch(NodeId from, Fetch fetch, Effects<PaxosMessage> effects) {
         List<Item> items = new ArrayList<>();
         long bytes = 0;

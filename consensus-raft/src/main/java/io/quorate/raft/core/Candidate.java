@@ -97,7 +97,8 @@ final class Candidate implements Role {
             return;
         }
         elapsedTicks++;
-        // The voters must sync their votes, and their disks are likely as slow as this one.
+        // In a real election, extend the timeout by the duration of this node's last sync: the
+        // voters must sync their votes before they reply, and their disks are likely as slow.
         if (elapsedTicks >= timeoutTicks + (isPreVote ? 0 : node.syncTicks())) {
             node.campaign(effects);
         }

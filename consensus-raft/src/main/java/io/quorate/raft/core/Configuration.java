@@ -114,8 +114,9 @@ final class Configuration {
     }
 
     /**
-     * Returns the members, plus each node of {@code others} whose ID and address no member uses. A
-     * node whose log is behind must still be able to reply to the nodes in its config file.
+     * Returns the members, plus each node of {@code others} whose ID and address no member uses. If
+     * this node's log is behind, its configuration may lack current members, and it must still be
+     * able to reply to those that its config file lists.
      */
     Membership reachable(List<Member> others) {
         List<Member> all = new ArrayList<>(membership.members());

@@ -23,8 +23,8 @@ final class Configurations {
     }
 
     /**
-     * The configuration in effect at {@code index}. Configurations before the newest compaction are
-     * unknown.
+     * The configuration in effect at {@code index}. The index must not be below the log's
+     * compaction point, since older configurations are forgotten.
      */
     Configuration at(long index) {
         Iterator<Configuration> newestFirst = known.descendingIterator();

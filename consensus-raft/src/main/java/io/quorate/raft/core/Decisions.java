@@ -9,8 +9,8 @@ import java.util.List;
  * Hands committed entries to the state machine: in order, only when they are durable on this node,
  * and only while the bytes that wait to be applied stay within a limit.
  *
- * <p>Since only durable entries are applied, the log of a restarted node has every entry that its
- * state machine contains.
+ * <p>Since only durable entries are applied, the state machine is never ahead of the log after a
+ * restart.
  *
  * <p>Invariant: {@code applied <= handed <= commitIndex}.
  */

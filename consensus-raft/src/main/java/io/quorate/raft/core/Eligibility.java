@@ -2,7 +2,10 @@ package io.quorate.raft.core;
 
 import io.quorate.runtime.core.Priority;
 
-/** Decides whether this node may start an election, and whether it claims leadership. */
+/**
+ * Decides whether this node may start an election, and which priority it reports to the leader for
+ * a {@link PriorityTakeover}.
+ */
 final class Eligibility {
 
     private final RaftNode node;
@@ -41,8 +44,10 @@ final class Eligibility {
     }
 
     /**
-     * The priority that this node reports to its leader. A node that may lead makes no claim while
-     * its state machine lags, since its clients would have to wait for that.
+     * The priority that this node reports to its leader. A node with a nonzero priority reports
+     * {@code NO_CLAIM} instead while its state machine lags: if it became leader, clients would
+     * have to wait for it to catch up. It does the same for a while after it has given up
+     * leadership on request.
      */
     int claim() {
         int priority = node.config().elections().priority();

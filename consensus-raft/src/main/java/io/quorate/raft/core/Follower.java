@@ -31,7 +31,7 @@ final class Follower implements Role {
     private long timeoutTicks;
     private boolean hasVoted;
 
-    /** The ticks that were added to the timeout for a pre-candidate. */
+    /** The ticks that {@link #preVoted} has added to the election timeout. */
     private long grantedTicks;
 
     Follower(RaftNode node, Optional<NodeId> leader) {
@@ -113,16 +113,16 @@ final class Follower implements Role {
         timeoutTicks = node.drawElectionTimeout();
     }
 
-    /** Draws the timeout again, and keeps the shorter one. */
+    /** Draws a new random election timeout, and uses it if it is shorter than the current one. */
     void shortenTimeout() {
         timeoutTicks = Math.min(timeoutTicks, node.drawElectionTimeout());
     }
 
     /**
      * Extends the election timeout after granting a pre-vote, so that the pre-candidate has time to
-     * sync its own vote; this node's last sync is the estimate. Otherwise all nodes with slow disks
-     * would become candidates of the same term. Only the first pre-vote extends it, so a
-     * pre-candidate that never receives the reply cannot delay this node forever.
+     * sync its own vote; the extension is as long as this node's own last sync took. Otherwise all
+     * nodes with slow disks would become candidates of the same term. Only the first pre-vote
+     * extends it, so a pre-candidate that never receives the reply cannot delay this node forever.
      */
     void preVoted() {
         if (grantedTicks == 0) {
@@ -131,7 +131,10 @@ final class Follower implements Role {
         }
     }
 
-    /** AppendEntries, receiver implementation 2 to 5 (figure 2). */
+    /**
+     * Handles AppendEntries: steps 2 to 5 of the receiver implementation in figure 2 of the Raft
+     * paper.
+     */
     void onAppendEntries(NodeId from, AppendEntries append, Effects<RaftMessage> effects) {
         node.leasePromise().make(node.now());
         long prev = append.prevLogIndex();

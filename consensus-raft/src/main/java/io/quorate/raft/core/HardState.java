@@ -4,12 +4,13 @@ import io.quorate.api.NodeId;
 import java.util.Optional;
 
 /**
- * The persistent state of figure 2, without the log. It is stored as one record.
+ * A node's persistent state as in figure 2 of the Raft paper, without the log. It is stored as one
+ * record.
  *
- * @param currentTerm the newest term it has seen
+ * @param currentTerm the newest term that the node has seen
  * @param votedFor the node that got its vote in that term
- * @param bootCount the node's boot count, which distinguishes replies to requests of an earlier
- *     boot from current ones
+ * @param bootCount how often the node was started; lets it ignore replies to requests that it sent
+ *     before a restart
  */
 record HardState(long currentTerm, Optional<NodeId> votedFor, long bootCount) {
 

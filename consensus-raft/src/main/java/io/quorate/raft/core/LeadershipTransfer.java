@@ -18,7 +18,8 @@ final class LeadershipTransfer {
     record Request(long id, NodeId target, long deadlineTick) {}
 
     /**
-     * @param id the ID of the request; null for a takeover by priority
+     * @param id the ID of the request; null for an automatic transfer to a node with a higher
+     *     priority
      */
     private record Running(@Nullable Long id, NodeId target, long deadlineTick) {}
 
@@ -42,7 +43,10 @@ final class LeadershipTransfer {
         return Optional.ofNullable(running).map(Running::target);
     }
 
-    /** Starts a requested transfer, which replaces a takeover, or refuses the request. */
+    /**
+     * Starts a requested transfer, or refuses the request. It replaces any automatic transfer that
+     * {@link PriorityTakeover} has started.
+     */
     void onRequested(long id, NodeId target, Effects<RaftMessage> effects) {
         if (!node.configuration().isVoter(target)) {
             effects.refuse(

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The disk reads in progress, for entries that have left the cache. No record may be released until
- * they finish.
+ * The disk reads in progress, for entries that have left the cache. No log record may be released
+ * for deletion until these reads finish.
  */
 final class Loads {
 

@@ -85,14 +85,17 @@ final class MembershipChanger {
         return node.configuration().index() <= node.commitIndex();
     }
 
-    /** Takes the next step of a change if the one before is committed. */
+    /**
+     * Takes the next step of a change if the configuration entry of the previous step is committed.
+     */
     void advance(Effects<RaftMessage> effects) {
         if (!leader.hasCommittedInTerm() || !isCommitted()) {
             return;
         }
         Configuration current = node.configuration();
         if (current.isJoint()) {
-            // The current leader leaves the joint configuration, even if another leader entered it.
+            // Complete the change by appending the new configuration, even if an earlier leader
+            // appended the joint one.
             leader.appendConfiguration(current.members(), List.of(), effects);
         } else if (change != null) {
             advance(change, current, effects);
@@ -118,7 +121,8 @@ final class MembershipChanger {
 
     /**
      * Begins the joint configuration when enough of the remaining voters have replied. A new leader
-     * does not know yet which nodes are down, and nothing could undo the change if too many are.
+     * does not know yet which nodes are down, and if too many are, the joint configuration has no
+     * quorum and cannot be undone.
      */
     private void changeVoters(Change wanted, Configuration current, Effects<RaftMessage> effects) {
         MembershipChange request = wanted.request();

@@ -18,7 +18,8 @@ public final class NewGroup {
     /**
      * The initial content of each member's storage.
      *
-     * @param position the index that counts as the last entry of the state
+     * @param position the log index that the existing state counts as applied up to; the log starts
+     *     after it
      */
     public static Beginning behind(long position, Membership members) {
         Configuration initial = new Configuration(0, members.members(), List.of());

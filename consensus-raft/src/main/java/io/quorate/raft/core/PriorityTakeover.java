@@ -5,13 +5,14 @@ import io.quorate.runtime.core.Priority;
 import java.util.Optional;
 
 /**
- * Chooses the voter to which a leader hands over because of its {@link Priority}. Followers report
- * theirs with every reply.
+ * Chooses the voter to which the leader should transfer leadership, because that voter has a higher
+ * {@link Priority}. Followers report their priority in every AppendEntries reply.
  */
 final class PriorityTakeover {
 
     /**
-     * A node counts as caught up if its log and its state each lag by at most this many entries.
+     * A node counts as caught up if its log and its state machine each lag by at most this many
+     * entries.
      */
     static final long LAG_ENTRIES_MAX = 4_096;
 

@@ -40,8 +40,8 @@ public record RaftConfig(Timing timing, Elections elections, Flow flow, Retentio
      * @param checkQuorum whether a leader steps down when it loses contact with a majority, and
      *     followers in contact with a leader ignore candidates
      * @param priority see {@link Priority}
-     * @param leasePercent the percentage of its voters' lease promise that a leader relies on; 0
-     *     disables leases
+     * @param leasePercent the length of a leader's lease, as a percentage of the time for which
+     *     voters promise not to elect another leader; 0 disables leases
      */
     public record Elections(boolean preVote, boolean checkQuorum, int priority, int leasePercent) {
         public Elections {
@@ -82,8 +82,8 @@ public record RaftConfig(Timing timing, Elections elections, Flow flow, Retentio
      * @param snapshotEntries how many entries are applied between two snapshots of a small state
      * @param keptEntries how many entries that a snapshot contains stay in the log, for peers that
      *     lag slightly
-     * @param catchUpBytesMax how many more bytes of entries stay for a peer that was sent a
-     *     snapshot
+     * @param catchUpBytesMax how many bytes of entries stay in the log beyond {@code keptEntries},
+     *     so that a peer that was sent a snapshot can catch up from there
      */
     public record Retention(
             long cachedBytesMax, int snapshotEntries, int keptEntries, long catchUpBytesMax) {
@@ -94,7 +94,7 @@ public record RaftConfig(Timing timing, Elections elections, Flow flow, Retentio
             require(catchUpBytesMax >= 0, "catchUpBytesMax", catchUpBytesMax);
         }
 
-        /** With the default limit for peers that catch up. */
+        /** Uses the default for {@code catchUpBytesMax}. */
         public Retention(long cachedBytesMax, int snapshotEntries, int keptEntries) {
             this(cachedBytesMax, snapshotEntries, keptEntries, CatchUpLog.BYTES_MAX);
         }

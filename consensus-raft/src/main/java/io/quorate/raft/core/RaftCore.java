@@ -20,8 +20,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * One Raft node as its host sees it. It passes each input to the part that handles it, and checks
- * all invariants after each step.
+ * One Raft node, as a {@link ProtocolCore} that the runtime drives. It passes each input to the
+ * part that handles it, and checks all invariants after each step.
  */
 public final class RaftCore implements ProtocolCore<RaftMessage> {
 
@@ -220,8 +220,8 @@ public final class RaftCore implements ProtocolCore<RaftMessage> {
         if (!(message instanceof RaftMessage.InstallSnapshot install)) {
             return;
         }
-        // The host repeats an offer even after its core has stepped down, so only the first one of
-        // a term counts as contact.
+        // The sender's host keeps repeating a snapshot offer even after the sender has stepped
+        // down. So an offer counts as contact with a leader only if it starts a new term here.
         if (install.term() > node.term()) {
             receiver.onReceived(from, message, effects);
         }

@@ -180,8 +180,8 @@ final class RaftLog {
     }
 
     /**
-     * Drops the entries from {@code index} on. Their replacements must be appended next, since only
-     * those record the truncation on disk.
+     * Drops the entries from {@code index} on. The caller must append the replacing entries next:
+     * the truncation has no record of its own, and only those entries make it persistent.
      */
     void truncateFrom(long index) {
         check(index > baseIndex, "entries from %d on are cut, below the base %d", index, baseIndex);
@@ -294,7 +294,10 @@ final class RaftLog {
         setBase(index, term, lsn);
     }
 
-    /** Ends the replay. Entries count as durable only once the disk reports them. */
+    /**
+     * Ends the replay by resetting the durable index to the base. The replayed entries count as
+     * durable only once {@link #onDurable} reports them.
+     */
     void startAtBase() {
         durableIndex = baseIndex;
     }

@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Raft's records as the repair of a damaged log needs them. An index and a term identify one entry
- * (§5.3).
+ * Interprets Raft's log records for the repair of a damaged log. An index and a term identify one
+ * entry (§5.3).
  */
 public final class RaftLogFormat implements LogFormat {
 
@@ -75,9 +75,9 @@ public final class RaftLogFormat implements LogFormat {
     }
 
     /**
-     * Replays outlines to find the records that are still in effect. Unlike {@link Recovery}, it
-     * keeps the log's first entry, since the repair may start from a snapshot that ends just before
-     * it.
+     * Replays outlines (records without their commands) to find the records that are still in
+     * effect. Unlike {@link Recovery}, it keeps the log's first entry, since the repair may start
+     * from a snapshot that ends just before it.
      */
     private static final class Replay implements Records.Reader {
 

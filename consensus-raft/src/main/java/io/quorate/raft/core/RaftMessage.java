@@ -175,7 +175,8 @@ public sealed interface RaftMessage {
      * @param sequence copied from the request; 0 if the request was of an older term
      * @param promiseMillis how long after the request the sender will not vote for another
      *     candidate; see {@link io.quorate.runtime.core.LeasePromise}
-     * @param priority the priority with which the sender claims leadership, or {@link #NO_CLAIM}
+     * @param priority the sender's priority, by which the leader decides whether to transfer
+     *     leadership to it; or {@link #NO_CLAIM}
      */
     record AppendEntriesReply(
             long term,
@@ -193,7 +194,7 @@ public sealed interface RaftMessage {
         /** The {@code priority} of a sender that is not ready to lead, or runs an older release. */
         public static final int NO_CLAIM = -1;
 
-        /** A reply without a claim. */
+        /** Creates a reply whose priority is {@link #NO_CLAIM}. */
         public AppendEntriesReply(
                 long term,
                 boolean success,
@@ -256,7 +257,7 @@ public sealed interface RaftMessage {
      */
     record TimeoutNow(long term, boolean requested) implements SentAtOnce {
 
-        /** The message of a requested transfer. */
+        /** Creates the message with {@code requested} set to true. */
         public TimeoutNow(long term) {
             this(term, true);
         }

@@ -164,7 +164,7 @@ final class RaftNode {
         return tick.multipliedBy(ticks);
     }
 
-    /** How many ticks to wait for a leader. */
+    /** Draws a random election timeout, in ticks. It is 1 if this node is the only voter. */
     long drawElectionTimeout() {
         return eligibility.isAlone() ? 1 : electionTimeout.draw();
     }

@@ -57,8 +57,9 @@ final class Receiver implements RaftMessage.Handler {
     public void onAppendEntries(
             NodeId from, RaftMessage.AppendEntries append, Effects<RaftMessage> effects) {
         if (append.term() < node.term()) {
-            // By now the sender may be the leader of this node's term. Leave session and sequence
-            // number at 0, so that it cannot take this for a reply in that term.
+            // Reject the stale request. Its sender may since have become the leader of this node's
+            // term, so leave session and sequence number at 0. Otherwise it could mistake this
+            // rejection for a reply to a request of that term.
             new RaftMessage.AppendEntriesReply(
                             node.term(), false, append.prevLogIndex(), 0, 0, 0, 0, 0, 0)
                     .sendTo(from, effects);

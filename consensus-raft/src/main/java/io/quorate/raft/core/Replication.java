@@ -75,7 +75,10 @@ final class Replication {
         return progress == null ? 0 : progress.promisedSequence();
     }
 
-    /** The priority with which a peer claims leadership, or {@link AppendEntriesReply#NO_CLAIM}. */
+    /**
+     * The priority that a peer reported in its newest reply, or {@link
+     * AppendEntriesReply#NO_CLAIM}.
+     */
     int priority(NodeId peer) {
         Progress progress = peers.get(peer);
         return progress == null ? AppendEntriesReply.NO_CLAIM : progress.priority();

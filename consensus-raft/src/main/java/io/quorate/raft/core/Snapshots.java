@@ -47,7 +47,7 @@ final class Snapshots {
         return index;
     }
 
-    /** The term of that entry. */
+    /** The term of the last entry in the newest snapshot. */
     long term() {
         return term;
     }
@@ -106,8 +106,8 @@ final class Snapshots {
     }
 
     /**
-     * Drops the entries that the snapshot contains (§7), except for the newest of them, and for
-     * those that a peer needs after its own snapshot.
+     * Drops the entries that the snapshot contains (§7), but keeps the newest of them for peers
+     * that lag slightly, and any that a peer needs to catch up from a snapshot that it was sent.
      */
     private void compact(Effects<RaftMessage> effects) {
         compactTo(lastUsuallyDropped(), effects);
@@ -118,7 +118,7 @@ final class Snapshots {
         compactTo(Math.min(index, wantedFrom - 1), effects);
     }
 
-    /** Keeps no more entries for peers that got a snapshot. */
+    /** Stops retaining log entries for peers that are catching up from a snapshot. */
     void forgetPeers() {
         keptLog.clear();
     }
@@ -146,7 +146,8 @@ final class Snapshots {
     }
 
     /**
-     * Called when a disk read has finished. Resumes a release or compaction that it has delayed.
+     * Called when a disk read has finished. Resumes any log release or compaction that was waiting
+     * for the read.
      */
     void onLoaded(Effects<RaftMessage> effects) {
         if (releaseDue) {

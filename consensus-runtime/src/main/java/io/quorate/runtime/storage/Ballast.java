@@ -9,9 +9,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A small file that reserves disk space, so that metadata records and manifests can still be
- * written when the disk is completely full. A node must record its own boot to start, and a peer's
- * boot to talk to that peer. The space is released piece by piece, just before it is used, so that
- * another program has little time to take it.
+ * written when the disk is completely full. A node needs such writes to run at all: it cannot start
+ * without recording its new boot, and cannot talk to a peer without recording that peer's boot. The
+ * space is released piece by piece, just before it is used, so that another program has little time
+ * to take it.
  *
  * <p>The file has no content that matters, and is never synced. Thread-safe.
  */

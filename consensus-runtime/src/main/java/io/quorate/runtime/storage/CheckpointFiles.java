@@ -17,9 +17,11 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The files that one group's checkpoints have copied from the state machine, with reference counts.
- * They are copies, not hard links, so that a snapshot and its state machine can repair each other.
+ * They are copies, not hard links, so that damage to one file cannot hit both the snapshot and the
+ * state machine, and either can be rebuilt from the other.
  *
- * <p>Invariant: a copy is removed only when no snapshot and no draft retains it.
+ * <p>Invariant: a copy is removed only when no snapshot retains it, whether published or still
+ * being written.
  */
 final class CheckpointFiles {
 

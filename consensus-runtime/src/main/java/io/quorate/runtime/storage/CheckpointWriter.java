@@ -19,7 +19,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Writes one checkpoint: copies the files that the current snapshot does not have yet, and shares
- * the others. It retains all of them until it is closed.
+ * the others. The writer holds a reference to each of these files until it is closed, so that none
+ * is deleted meanwhile.
  */
 final class CheckpointWriter implements AutoCloseable {
 
@@ -81,7 +82,8 @@ final class CheckpointWriter implements AutoCloseable {
         }
         long needed = changed.stream().mapToLong(original -> original.part().size()).sum();
         if (needed > disk.spareBytes()) {
-            // The files may consist mostly of deleted data, so the state itself may still fit.
+            // Fall back to a streamed snapshot. It may still fit, because the checkpoint's files
+            // may consist mostly of deleted data.
             close();
             return Optional.empty();
         }

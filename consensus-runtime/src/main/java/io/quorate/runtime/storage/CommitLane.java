@@ -55,7 +55,8 @@ final class CommitLane {
     private volatile long batches;
 
     /**
-     * @param isCopy whether the record is durable already, in an older segment
+     * @param isCopy whether {@link Relocation} is moving the record out of an older segment, where
+     *     it is durable already
      */
     private record Waiting(GroupLog log, long lsn, Bytes record, boolean isCopy) {
         int size() {
@@ -159,8 +160,9 @@ final class CommitLane {
      * Commits all queued records on the calling thread. Returns early if the log has failed. If the
      * disk is full, fails the log, because the caller is closing and cannot wait.
      *
-     * <p>The records may belong to other groups. An extra task on the executor notifies their
-     * listeners, because no later batch may come to do so.
+     * <p>The queued records may include those of groups that stay open. Their listeners are
+     * notified by an extra task on the executor, because there may be no later batch to notify
+     * them.
      */
     void drain() {
         boolean hasCommitted = false;

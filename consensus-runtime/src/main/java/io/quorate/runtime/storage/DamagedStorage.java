@@ -65,7 +65,10 @@ public final class DamagedStorage implements Holdings, AutoCloseable {
         this.survey = new LogSurvey(disk, manifest, redundancy);
     }
 
-    /** As {@link #open(Disk, StorageContext, LogFormats)}, in the directory of the context. */
+    /**
+     * Locks the context's directory, and opens the storage in it as {@link #open(Disk,
+     * StorageContext, LogFormats)} does.
+     */
     public static DamagedStorage open(StorageContext context, LogFormats formats)
             throws IOException {
         FileDisk disk = FileDisk.in(context.directory());
@@ -81,8 +84,8 @@ public final class DamagedStorage implements Holdings, AutoCloseable {
     }
 
     /**
-     * Opens a storage that {@link RepairableStorage} has already tried to open, whichever engine
-     * name it is marked with.
+     * Opens a storage that {@link RepairableStorage} has already tried to open. The engine name in
+     * the storage's manifest need not match that of the context.
      *
      * @throws ConsensusException with {@link ConsensusError.Corrupt} if it is impossible to
      *     determine which records were lost
@@ -148,7 +151,7 @@ public final class DamagedStorage implements Holdings, AutoCloseable {
         return damage.file().startsWith(disk.description() + "/");
     }
 
-    /** The engine name that the storage is marked with. */
+    /** The engine name in the storage's manifest. */
     public String owner() {
         return manifest.identity().engine();
     }
@@ -227,8 +230,8 @@ public final class DamagedStorage implements Holdings, AutoCloseable {
     /**
      * As {@link #replace(Map)}, for a shared storage.
      *
-     * @param isKept whether a log without a replacement is still needed. It must hold no commands,
-     *     so that it can be rewritten from its outlines
+     * @param isKept whether a log without a replacement is still needed. Such a log is rewritten
+     *     from its outlines (its records without their commands), so it must hold no commands
      */
     public void replace(Map<Integer, ? extends Replacement> replacements, IntPredicate isKept)
             throws IOException {
@@ -236,7 +239,8 @@ public final class DamagedStorage implements Holdings, AutoCloseable {
         try (LogRewrite rewrite =
                 new LogRewrite(disk, manifest, redundancy, segmentBytes, survey.lastBatch())) {
             for (int log : survey.logs()) {
-                // The log of an earlier generation was released, and needs no records.
+                // A log that is no longer needed, such as the one from before an engine switch, is
+                // rewritten as empty.
                 Replacement records =
                         replacements.containsKey(log)
                                 ? replacements.get(log)

@@ -28,7 +28,7 @@ public final class DamagedStorageView implements Storage {
     }
 
     /**
-     * Opens the storage in the context's directory, which nothing may have open.
+     * Opens the storage in the context's directory, which must not be in use.
      *
      * @throws ConsensusException with {@link ConsensusError.Corrupt} if it is unknown which records
      *     are lost
@@ -47,7 +47,7 @@ public final class DamagedStorageView implements Storage {
         }
     }
 
-    /** The engine name that the storage is marked with. */
+    /** The engine name in the storage's manifest. */
     public String owner() {
         return storage.owner();
     }

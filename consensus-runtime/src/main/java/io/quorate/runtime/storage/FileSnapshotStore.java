@@ -33,7 +33,7 @@ final class FileSnapshotStore implements SnapshotStore {
     private final CheckpointFiles files;
     private final List<String> leftovers = new ArrayList<>();
 
-    /** The checkpoint files that existed at the start. */
+    /** The names of the checkpoint files that were on disk when this store was opened. */
     private final List<String> foundCopies = new ArrayList<>();
 
     private @Nullable PublishedSnapshot current;
@@ -199,7 +199,8 @@ final class FileSnapshotStore implements SnapshotStore {
     }
 
     /**
-     * Verifies the files of a checkpoint whose export has failed, and marks it if they are damaged.
+     * Verifies the files of a checkpoint whose export has failed, and marks the snapshot as damaged
+     * if any of them is.
      */
     void recheck(PublishedSnapshot snapshot) {
         try {
@@ -306,7 +307,8 @@ final class FileSnapshotStore implements SnapshotStore {
         PublishedSnapshot before = replaceCurrent(temporary, info, index);
         if (before != null) {
             try {
-                // Outside the lock, which the engine's loop needs: removing large files is slow.
+                // Remove the old snapshot outside the lock: deleting large files is slow, and the
+                // engine's event loop needs the lock.
                 before.replaced();
             } catch (IOException e) {
                 // The new snapshot is current anyway. The next start removes the old files.
@@ -405,7 +407,8 @@ final class FileSnapshotStore implements SnapshotStore {
         SnapshotExport running = export;
         PublishedSnapshot stream = running == null ? null : running.stream().orElse(null);
         if (running != null && stream != null && stream.info().equals(info)) {
-            // Only reads count as a use of an export; see SnapshotExport.isActive.
+            // Holding the export does not keep it active; only reading it does. See
+            // SnapshotExport.isActive.
             stream.acquire();
             return new HeldSnapshot(stream, running::touch);
         }
@@ -437,7 +440,7 @@ final class FileSnapshotStore implements SnapshotStore {
         }
     }
 
-    /** The current snapshot or its export, whichever {@code info} describes. */
+    /** Acquires the current snapshot or its export, whichever {@code info} describes. */
     private synchronized PublishedSnapshot acquire(SnapshotInfo info) throws IOException {
         checkOpen();
         PublishedSnapshot snapshot = current;

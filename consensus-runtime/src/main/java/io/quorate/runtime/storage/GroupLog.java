@@ -30,10 +30,16 @@ final class GroupLog {
     /** The newest record that was added to a batch. Used only by the thread that writes batches. */
     private long batchedLsn;
 
-    /** The number of the newest segment with a record or a copy, released or not. */
+    /**
+     * The number of the newest segment that holds any record of this log, including relocated and
+     * released records.
+     */
     private long newestSegment;
 
-    /** The copies that wait for their commit. */
+    /**
+     * The number of records that {@link Relocation} has queued for copying, and whose copies are
+     * not durable yet.
+     */
     private int pendingCopies;
 
     /**
@@ -90,7 +96,10 @@ final class GroupLog {
         }
     }
 
-    /** As {@link #recovered}, for a shared log, in which copies of records follow later records. */
+    /**
+     * As {@link #recovered}, for a shared log, in which LSNs may be out of order because {@link
+     * Relocation} copies old records to the end of the log.
+     */
     synchronized void recoveredInAnyOrder(Segment segment, WalBatchReader.Item item) {
         newestSegment = segment.number();
         if (item.lsn() >= firstLsn) {
@@ -197,7 +206,10 @@ final class GroupLog {
         return at;
     }
 
-    /** Records that a copy of a record is queued for the end of the log. */
+    /**
+     * Called when {@link Relocation} has queued a copy of a record, to be written at the end of the
+     * log.
+     */
     synchronized void copyQueued() {
         pendingCopies++;
     }

@@ -11,7 +11,7 @@ final class HeldSnapshot implements SnapshotStore.Held {
     private final Runnable onRead;
     private boolean closed;
 
-    /** Takes over the already acquired {@code snapshot}, and releases it when it is closed. */
+    /** Takes over the already acquired {@code snapshot}, and releases it in {@link #close}. */
     HeldSnapshot(PublishedSnapshot snapshot, Runnable onRead) {
         this.snapshot = snapshot;
         this.onRead = onRead;

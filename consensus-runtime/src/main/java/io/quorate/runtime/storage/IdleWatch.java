@@ -11,7 +11,8 @@ final class IdleWatch {
     private boolean isWatching;
 
     /**
-     * @param afterPeriod runs each task one period later, on the lane that calls {@link #begin}
+     * @param afterPeriod runs each task one period later, on the serial executor that calls {@link
+     *     #begin}
      */
     IdleWatch(Executor afterPeriod, Runnable action) {
         this.afterPeriod = afterPeriod;

@@ -14,7 +14,7 @@ public interface LogFormats {
      * The format of each needed log, by log number. Logs below the lowest number were released.
      * Empty if any of the engines has no format.
      *
-     * @param owner the engine name that the storage is marked with
+     * @param owner the engine name in the storage's manifest
      * @param notes reads the storage's metadata record of a group
      */
     SortedMap<Integer, LogFormat> byLog(String owner, IntFunction<Optional<Bytes>> notes);

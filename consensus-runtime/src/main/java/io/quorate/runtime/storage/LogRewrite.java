@@ -41,7 +41,7 @@ final class LogRewrite implements AutoCloseable {
         redundancy.remove(name -> OutlineFiles.isUnlisted(name, old));
     }
 
-    /** Sets the LSN at which a log starts, even if it has no records. */
+    /** Sets the first LSN of a log. The new manifest stores it even if the log has no records. */
     void begin(int log, long firstLsn) {
         firstLsns.put(log, firstLsn);
     }

@@ -9,8 +9,9 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Checks the segments of a running log for damage, one in each step, and writes any missing
- * outlines. It reopens files by name, as the next start would, so it also detects deleted files.
+ * Checks the segments of a running log for damage, one segment per step, and writes any missing
+ * {@linkplain OutlineFiles outlines}. It reopens files by name, as the next start would, so it also
+ * detects deleted files.
  */
 final class LogScrub {
 

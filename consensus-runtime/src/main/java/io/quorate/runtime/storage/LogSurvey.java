@@ -14,11 +14,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a damaged log together with its outlines, to determine every record that the log contained.
- * It modifies nothing.
+ * Reads a damaged log together with its {@linkplain OutlineFiles outlines}, to determine every
+ * record that the log contained. It modifies nothing.
  *
  * <p>The survey succeeds only if the batch numbers have no gaps, each batch is intact or has an
- * outline, and no later batch can have been synced.
+ * outline, and no batch can have been synced after the last one found.
  */
 final class LogSurvey implements AutoCloseable {
 

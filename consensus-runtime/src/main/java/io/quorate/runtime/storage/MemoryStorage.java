@@ -12,7 +12,10 @@ import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** Logs and snapshots in memory, with the contract of those on disk. */
+/**
+ * A storage that keeps logs and snapshots in memory. It follows the same contract as the storage on
+ * disk.
+ */
 final class MemoryStorage implements Storage {
 
     private final MemoryContents contents;

@@ -24,7 +24,10 @@ final class OutlineFiles {
     private static final Logger LOG = LoggerFactory.getLogger(OutlineFiles.class);
     private static final String PREFIX = "outline-";
 
-    /** The size of one read. An unreadable sector loses the entries in that read, but no others. */
+    /**
+     * The size of one read. The file is read in chunks, so that an unreadable sector loses only the
+     * entries in its chunk.
+     */
     private static final int CHUNK_BYTES = 64 << 10;
 
     private final Disk disk;
@@ -73,8 +76,8 @@ final class OutlineFiles {
     }
 
     /**
-     * Appends an entry. If the disk is full or the file cannot be opened, skips it; the scrub adds
-     * it later.
+     * Appends an entry. If the disk is full or the file cannot be opened, skips it; {@link
+     * LogScrub} adds it later.
      */
     synchronized void append(long segment, ByteBuffer entry) throws IOException {
         try {
@@ -129,7 +132,7 @@ final class OutlineFiles {
 
     /**
      * Removes a file whose sync failed on a full disk. A later sync would not write the lost bytes,
-     * so the scrub recreates the file.
+     * so {@link LogScrub} must recreate the file.
      */
     private void removeUnsyncable(long segment) throws IOException {
         try {

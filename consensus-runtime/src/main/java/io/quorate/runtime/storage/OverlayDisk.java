@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A copy-on-write view of a directory, for trial starts. Writes are kept in memory and never reach
- * the underlying files.
+ * A copy-on-write view of a directory, for opening a storage without modifying it, as in a dry run
+ * of a node's start. Writes are kept in memory and never reach the underlying files.
  */
 final class OverlayDisk implements Disk {
 
@@ -71,7 +71,7 @@ final class OverlayDisk implements Disk {
     }
 
     /**
-     * The underlying directory, so that a stored checkpoint can be read. A trial start writes no
+     * The underlying directory, so that a stored checkpoint can be read. A dry run writes no
      * checkpoint.
      */
     @Override

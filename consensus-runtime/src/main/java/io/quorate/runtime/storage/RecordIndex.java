@@ -9,8 +9,8 @@ import java.util.List;
  * Maps the LSNs of one group to locations in segments, using eight bytes for each record. Not
  * thread-safe.
  *
- * <p>Invariant: runs are ordered by LSN, and none is empty. They have gaps only during the recovery
- * of a shared log.
+ * <p>Invariant: the {@linkplain Run runs} (consecutive records in one segment) are ordered by LSN,
+ * and none is empty. There are gaps between them only during the recovery of a shared log.
  */
 final class RecordIndex {
 
@@ -29,7 +29,7 @@ final class RecordIndex {
     private static final class Run {
         private final Segment segment;
 
-        /** The LSN of the first pair in {@link #locations}. */
+        /** The LSN of the record whose (offset, length) pair is first in {@link #locations}. */
         private final long baseLsn;
 
         private long firstLsn;
@@ -121,7 +121,8 @@ final class RecordIndex {
     }
 
     /**
-     * Adds a record with any LSN, or changes its location. The location follows all earlier ones.
+     * Adds a record with any LSN, or changes its location if it is indexed already. The new
+     * location must be later in the log than all locations added before.
      */
     void place(long lsn, Segment segment, long offset, int length) {
         int at = runAtOrAfter(lsn);

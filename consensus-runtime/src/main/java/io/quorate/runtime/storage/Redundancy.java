@@ -32,8 +32,8 @@ interface Redundancy {
     default void logOpens(Manifest manifest) throws IOException {}
 
     /**
-     * The upper bound of the log to store in the {@link SyncedMark}; unknown if no redundancy is
-     * kept.
+     * The upper bound for the end of the log, to store in the {@link SyncedMark}. It is unknown if
+     * this storage keeps no redundant data.
      */
     default SyncedMark.UpperBound upperBound(long segment, boolean isClosed) {
         return isKept()

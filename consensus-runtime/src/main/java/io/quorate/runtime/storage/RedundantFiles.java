@@ -18,12 +18,12 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Maintains the data that a repair needs: the outlines of all records, and copies of the manifest,
- * the metadata records and the snapshot headers.
+ * Maintains the data that a repair needs: the outlines of all records (the records without their
+ * commands), and copies of the manifest, the metadata records and the snapshot headers.
  *
  * <p>Invariant: this data is trusted only if the {@link SyncedMark} has a known upper bound, or if
- * the marker is lost and the last batch has an outline. A writer that does not maintain the data
- * clears the upper bound before it changes anything else.
+ * the marker is lost and the last batch has an outline. A node that runs with repair disabled lets
+ * this data go stale, so it clears the upper bound before it changes anything else.
  */
 final class RedundantFiles implements Redundancy {
 
@@ -42,7 +42,9 @@ final class RedundantFiles implements Redundancy {
     /** The end offset of the last batch in each segment, by segment number. */
     private final NavigableMap<Long, Long> ends = new ConcurrentSkipListMap<>();
 
-    /** By log number; in a shared storage, by the kind of log. */
+    /**
+     * The format of each log, by log number; in a shared storage, by {@link SharedStorage#kindOf}.
+     */
     private volatile SortedMap<Integer, LogFormat> formats = new TreeMap<>();
 
     private volatile boolean isShared;

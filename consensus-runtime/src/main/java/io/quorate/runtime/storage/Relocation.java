@@ -9,22 +9,22 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Frees the oldest segment of a shared log by copying the records that are still needed to the
- * log's end. The copies keep their LSNs, so no group takes part, or need even be open. Used on the
- * files lane.
+ * log's end. The copies keep their LSNs, so the groups do not notice the move, and their logs need
+ * not even be open. Runs on the {@link WalLanes#files} executor.
  *
- * <p>A segment is emptied if that costs little, or if less than half of the log is needed. So on
- * average, copies write no more than the groups do.
+ * <p>The oldest segment is emptied if few of its records are still needed, or if less than half of
+ * the whole log is. So on average, relocation writes no more bytes than the groups themselves do.
  */
 final class Relocation {
     private static final Logger LOG = LoggerFactory.getLogger(Relocation.class);
 
     /**
-     * A segment is cheap to empty if the records that are still needed fill at most its size
-     * divided by this.
+     * A segment is cheap to empty if the records that are still needed fill at most 1/CHEAP_DIVISOR
+     * of it.
      */
     private static final int CHEAP_DIVISOR = 8;
 
-    /** The most bytes that one step copies. The groups' next records wait behind them. */
+    /** The most bytes that one step copies. New appends of the groups queue behind these copies. */
     private static final long STEP_BYTES = 1 << 20;
 
     private final SegmentFiles files;
@@ -35,7 +35,10 @@ final class Relocation {
 
     private long damagedSegment;
 
-    /** A record that was written before the segments were made smaller, and fits into none now. */
+    /**
+     * A record that was written before the configured segment size was reduced, and is too large
+     * for a new segment.
+     */
     private record Oversized(GroupLog log, long lsn) {
         boolean isNeeded() {
             return lsn >= log.firstLsn();
@@ -51,8 +54,8 @@ final class Relocation {
     }
 
     /**
-     * Whether the copies of a step have become durable, so that the next is due. May be called on
-     * any thread.
+     * Whether the copies of a step have become durable, so that the next step is due. May be called
+     * on any thread.
      */
     boolean hasFinishedStep() {
         GroupLog last = awaited;

@@ -20,18 +20,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The storage of a node with many groups: one {@link WalStorage} whose logs come and go.
- * Thread-safe.
+ * The storage of a node with many groups: one {@link WalStorage} in which logs are created and
+ * destroyed at run time. Thread-safe.
  *
- * <p>A log's number is never used twice while any of its data exists. Its low bits are its
- * <em>kind</em>, which names the engine that writes it, so the storage can outline each record
- * without reading any log.
+ * <p>A log's number is never used twice while any of its data exists. The number's low bits are the
+ * log's <em>kind</em>, which identifies the engine that writes the log. So the number alone tells
+ * the storage which {@link LogFormat} produces a record's outline (the record without its
+ * commands).
  */
 public final class SharedStorage implements AutoCloseable {
 
     /**
-     * The engine name that the storage is marked with. Builds that cannot read relocated records do
-     * not know this name, and so refuse the storage.
+     * The engine name in the manifest of a shared storage. Builds that cannot read relocated
+     * records do not know this name, and so refuse the storage.
      */
     public static final String OWNER = "many-groups";
 
@@ -43,12 +44,18 @@ public final class SharedStorage implements AutoCloseable {
 
     private static final int KIND_BITS = 4;
 
-    /** A log that stays empty, since no engine has its kind. */
+    /**
+     * A placeholder for a log that does not exist. It stays empty, because its {@linkplain #kindOf
+     * kind} is 0, which no engine has.
+     */
     public static final int UNUSED = 1 << KIND_BITS;
 
     private static final int KINDS_MAX = 1 << KIND_BITS;
 
-    /** The metadata record with the names of the engines; the first one is kind 1. */
+    /**
+     * The key of the metadata record that lists the engine names. The first engine in the list
+     * writes logs of kind 1, the second of kind 2, and so on.
+     */
     private static final int ENGINES_NOTE = 0;
 
     private static final LogFormat VERBATIM =
@@ -69,7 +76,10 @@ public final class SharedStorage implements AutoCloseable {
     private final List<String> engines;
     private int lastSerial;
 
-    /** Takes over a storage that was opened for {@link #OWNER}, with {@link #formats}. */
+    /**
+     * Takes ownership of a storage, which must have been opened with the engine name {@link #OWNER}
+     * and the log formats of {@link #formats}.
+     */
     public SharedStorage(RepairableStorage files) {
         this.files = files;
         this.wal = files.wal();
@@ -110,7 +120,10 @@ public final class SharedStorage implements AutoCloseable {
         return wal;
     }
 
-    /** The storage with its redundant files, for the scrub and for damaged peers. */
+    /**
+     * The underlying storage with its repair data. It is used to scrub the files for damage, and to
+     * serve peers that are repairing their own storage.
+     */
     public RepairableStorage files() {
         return files;
     }
@@ -173,8 +186,8 @@ public final class SharedStorage implements AutoCloseable {
     }
 
     /**
-     * Frees the records and snapshots of a closed log. After a crash they may reappear, until
-     * {@link #retainOnly} is called.
+     * Frees the records and snapshots of a closed log. A crash may bring them back; {@link
+     * #retainOnly} then frees them again.
      */
     public void destroy(int log) {
         try {

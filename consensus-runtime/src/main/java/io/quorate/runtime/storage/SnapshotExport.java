@@ -34,7 +34,7 @@ final class SnapshotExport {
     /** When the export was finished or last read. */
     private volatile long readNanos;
 
-    /** When the export was finished, last read or last offered. */
+    /** When the export was finished, last read, or last offered to a peer. */
     private volatile long usedNanos;
 
     private volatile boolean failed;
@@ -141,8 +141,9 @@ final class SnapshotExport {
     }
 
     /**
-     * Whether the export is being written or was read recently. Offers are ignored here: otherwise
-     * a peer that never accepts one would block all new snapshots.
+     * Whether the export is being written or was read recently. Offering the export to a peer does
+     * not count: an active export delays new snapshots, so a peer that never accepts the offer
+     * would block them forever.
      */
     boolean isActive() {
         return !failed

@@ -21,7 +21,10 @@ final class SnapshotInputStream extends InputStream {
     private long read;
     private boolean closed;
 
-    /** Creates a stream that releases the already acquired {@code snapshot} when it is closed. */
+    /**
+     * Creates a stream that takes over the already acquired {@code snapshot}, and releases it in
+     * {@link #close}.
+     */
     SnapshotInputStream(PublishedSnapshot snapshot) {
         this.snapshot = snapshot;
     }

@@ -156,7 +156,7 @@ final class SnapshotOutput extends OutputStream {
         return ended;
     }
 
-    /** Flushes the stream. The file stays open, because the draft owns it. */
+    /** Flushes the stream. The file stays open, because the creator of this stream owns it. */
     @Override
     public void close() throws IOException {
         if (!ended) {

@@ -54,12 +54,15 @@ final class SnapshotScrub {
         private @Nullable Pass state;
         private @Nullable Pass copy;
 
-        /** The number of the last copy that was checked in the current round. */
+        /**
+         * The number of the last checkpoint file that was checked in the current round over these
+         * files.
+         */
         private long checked;
 
         /**
-         * The number of the newest copy at the start of the round. Later copies wait for the next
-         * round, so that each round ends.
+         * The number of the newest checkpoint file at the start of the round. Files added later
+         * wait for the next round; otherwise a round might never end.
          */
         private long end;
     }

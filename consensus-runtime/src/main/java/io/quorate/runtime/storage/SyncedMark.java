@@ -60,8 +60,8 @@ final class SyncedMark implements AutoCloseable {
      * An upper bound for the end of the log, which a repair needs. Only a storage with {@link
      * Redundancy} writes it.
      *
-     * @param segment the highest segment that may have been written to; 0 if the last writer kept
-     *     no redundancy
+     * @param segment the highest segment that may have been written to; 0 if the log was last
+     *     written without {@link Redundancy}
      * @param isClosed whether the log was shut down cleanly, so that nothing follows the marker
      */
     record UpperBound(long segment, boolean isClosed) {

@@ -78,7 +78,8 @@ final class WalFiles {
         SegmentFiles files = new SegmentFiles(disk, segmentBytes, manifest, redundancy);
         files.prepare();
         removeLeftovers(disk, files.manifest());
-        // Without an upper bound, the next start would discard the copies of the metadata records.
+        // Store an upper bound in the sync marker now. Without one, the next start would assume
+        // that repair was disabled, and discard the copies of the metadata records as stale.
         mark.sync(redundancy.upperBound(1, false));
         LogWriter writer = new LogWriter(files, mark, null, 0, 1);
         return new Opened(files, writer, new TreeMap<>(), new TreeMap<>());

@@ -29,12 +29,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
  *
  * <p>The records of all groups share one sequence of segments, and one sync covers all records that
  * arrived during the previous sync. Appended records are held in memory until they are synced. This
- * class does not limit their number: a core cannot undo a step, so the host limits the pending work
- * instead.
+ * class does not limit their number, because a protocol core cannot undo the step that produced an
+ * append. Instead, the host that runs the core limits the pending work.
  *
  * <p>A segment is removed when no group needs a record in it. So a group that rarely writes retains
- * all segments since its oldest record, except in a {@link SharedStorage}, which has a {@link
- * Relocation}.
+ * all segments since its oldest record, except in a {@link SharedStorage}, where {@link Relocation}
+ * copies such records to the end of the log.
  *
  * <p>A failed write or sync fails the storage permanently: listeners are notified, and every append
  * is refused. A full disk is not a failure, nor is a lack of file descriptors. Segments are
@@ -60,7 +60,10 @@ public final class WalStorage implements Storage {
     /** Guarded by this. */
     private final TreeMap<Integer, GroupLog> groups;
 
-    /** The logs that are to be forgotten once their records are gone. Guarded by this. */
+    /**
+     * The numbers of the destroyed logs. Each is dropped from {@link #groups} once the segments
+     * with its records are removed. Guarded by this.
+     */
     private final Set<Integer> destroyed = new TreeSet<>();
 
     /** The open logs. Changed under this object's lock. */
@@ -419,8 +422,8 @@ public final class WalStorage implements Storage {
     /** Removes segments that no group needs. */
     private void reclaim() throws IOException {
         isReclaimQueued.set(false);
-        // Read this first: a log that is empty or unknown now can only write to this segment or a
-        // later one.
+        // Read the active segment before looking at the logs. A log that is empty or not yet
+        // created at that point can only write to this segment or a later one.
         long needed = files.range().active();
         List<GroupLog> logs;
         Set<Integer> gone;
@@ -446,8 +449,8 @@ public final class WalStorage implements Storage {
 
     private void removeBefore(long first, List<GroupLog> logs, Set<Integer> gone)
             throws IOException {
-        // Read these LSNs only after the first needed segment is chosen, so that no earlier segment
-        // holds a record at or above them.
+        // Read each log's first LSN only now, after the first needed segment was chosen. That
+        // guarantees that the removed segments hold no record at or above these LSNs.
         SortedMap<Integer, Long> released = new TreeMap<>();
         for (GroupLog log : logs) {
             if (!gone.contains(log.group()) || !log.endsBefore(first)) {

@@ -25,7 +25,10 @@ public final class WalStorageProvider implements StorageProvider {
     /** The setting that enables the repair of a server's damaged files. */
     public static final String REPAIR = "repair";
 
-    /** The setting for the pace of the scrub. */
+    /**
+     * The setting for the fraction of time that a server spends checking its files for damage in
+     * the background.
+     */
     public static final String SCRUB_SHARE = "scrub_share";
 
     static long segmentBytes(Settings settings) {

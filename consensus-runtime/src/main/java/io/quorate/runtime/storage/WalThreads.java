@@ -42,8 +42,8 @@ final class WalThreads {
     }
 
     /**
-     * The caller does not run the task itself, because an interrupt of its thread would close the
-     * log's files.
+     * Runs a task on the commit thread, and waits for it. An outside caller must not run the task
+     * on its own thread, because an interrupt of that thread would close the log's files.
      */
     private void commitAndWait(Runnable task) {
         if (own.contains(Thread.currentThread())) {
