@@ -67,8 +67,8 @@ public final class CatchUpLog {
     }
 
     /**
-     * The value of the {@link #setting}. Its default shrinks with the heap, which holds the index
-     * of the kept log.
+     * The value of the {@link #setting}. Its default is capped at half of the heap, because the
+     * index of the retained log is kept in memory.
      */
     public static long bytesMax(Settings settings, long heapBytes) {
         long bytes = settings.size(SETTING);

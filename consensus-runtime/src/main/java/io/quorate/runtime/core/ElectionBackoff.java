@@ -3,7 +3,7 @@ package io.quorate.runtime.core;
 /**
  * Lengthens election timeouts while elections keep failing, so that a group whose disks or links
  * are slower than its timeouts still elects a leader. The first election has the configured
- * timeouts, and each further one doubles them, up to {@link #FACTOR_MAX} times.
+ * timeouts, and each further one doubles them, up to a factor of {@link #FACTOR_MAX}.
  */
 public final class ElectionBackoff {
 

@@ -49,8 +49,9 @@ public final class HeartbeatPace {
 
     /**
      * The longest gap between two messages that a follower must expect from an idle leader,
-     * including one interval of network delay. During this gap, a follower does not refuse a stale
-     * read whose bound has passed, but has a quorum confirm the read.
+     * including one interval of network delay. If the leader's last message is older than a stale
+     * read's bound but within this gap, the follower serves the read as a linearizable read instead
+     * of refusing it.
      */
     public static long idleSilenceTicks(int heartbeatTicks) {
         return 3L * heartbeatTicks;

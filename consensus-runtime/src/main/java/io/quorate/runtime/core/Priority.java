@@ -14,8 +14,8 @@ public final class Priority {
     public static final int MAX = 100;
 
     /**
-     * The election timeouts between two takeovers, so that one that fails is not retried
-     * constantly.
+     * The minimum number of election timeouts between two attempts to move leadership to a node
+     * with a higher priority, so that a failing transfer is not retried constantly.
      */
     public static final int RETRY_TIMEOUTS = 20;
 

@@ -4,9 +4,10 @@ import io.quorate.api.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps {@linkplain Priority priorities} from undoing a transfer of leadership that an operator or
- * a full disk has requested. For 600 election timeouts, the former leader does not claim
- * leadership, and the new one ignores the claims of all other nodes.
+ * Keeps {@linkplain Priority priorities} from undoing a leadership transfer that was requested by
+ * an operator or because of a full disk. For 600 election timeouts, the former leader does not ask
+ * for leadership back, and the new leader ignores such requests from every node except the former
+ * leader.
  *
  * <p>A restart ends the former leader's pause. So a node that hands over as it shuts down takes
  * over again when it is back.

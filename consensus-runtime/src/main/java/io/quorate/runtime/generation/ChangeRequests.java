@@ -129,8 +129,8 @@ final class ChangeRequests {
 
     /**
      * Refuses the change unless the voters that are not excluded from it form both a quorum of the
-     * new engine and a majority. Without a quorum, the group could not even change back. The boot
-     * handshake needs the majority.
+     * new engine and a majority. Without a quorum, the new engine could decide nothing, not even a
+     * change back to the old engine. Without a majority, its boot handshake could not complete.
      */
     private void requireQuorum(EngineChange change, ControlMessage.PrecheckRequest request) {
         List<NodeId> voters = request.members().voters();

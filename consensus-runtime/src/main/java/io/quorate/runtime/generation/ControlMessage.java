@@ -23,8 +23,8 @@ sealed interface ControlMessage {
      *
      * @param id matches the response to this request
      * @param generation the number of the sender's current generation
-     * @param beginning the sender's result of {@link GenerationFactory#beginning}; empty when a
-     *     node checks itself
+     * @param beginning the initial snapshot header and log that the sender would write for the
+     *     engine (see {@link GenerationFactory#beginning}); empty when a node checks itself
      */
     record PrecheckRequest(
             long id,

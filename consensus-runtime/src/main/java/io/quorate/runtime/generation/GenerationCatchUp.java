@@ -138,7 +138,8 @@ final class GenerationCatchUp {
     private void reportGeneration(NodeId to, GenerationRequest request) {
         Generation current = succession.chain().current();
         if (current.number() > request.generation()) {
-            // While the old engine's log exists, catching up from it is cheaper than a snapshot.
+            // Offer no snapshot while the old engine's log exists: catching up from that log is
+            // cheaper.
             boolean offers =
                     succession.chain().earlier().isEmpty() && ensureSnapshotHasCurrentMembers();
             Optional<SnapshotInfo> snapshot =

@@ -77,7 +77,10 @@ final class GenerationRouter implements EnvelopeListener {
         }
     }
 
-    /** The result changes only while this router is not registered with the transport. */
+    /**
+     * Whether the listeners of all generations never block. The result changes only while this
+     * router is not registered with the transport.
+     */
     @Override
     public boolean isPrompt() {
         return isPrompt;

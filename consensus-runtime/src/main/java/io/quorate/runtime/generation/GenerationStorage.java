@@ -120,12 +120,12 @@ final class GenerationStorage {
             new LogListener() {
                 @Override
                 public void durable(long lsn) {
-                    // Closing the log waits until all records are durable.
+                    // Nothing to track: closing the log waits until all records are durable.
                 }
 
                 @Override
                 public void failed(ConsensusError error) {
-                    // The storage reports the failure to the running engines, too.
+                    // Ignored: the storage also reports the failure to the running engines.
                 }
             };
 

@@ -48,7 +48,8 @@ public record JoinPoint(Generation generation, SnapshotInfo snapshot, long epoch
             SwitchableEngine leader, Engines engines, NodeId learner) {
         RunningGeneration running = leader.running();
         LogFormat format = format(engines, running.generation());
-        // A new position also makes this join point later than any that the node was given before.
+        // Decide a no-op first. Its new position also makes this join point later than any that the
+        // node was given before.
         return running.engine()
                 .propose(new Seal.Blank().encode())
                 .thenApply(JoinPoint::decidedPosition)

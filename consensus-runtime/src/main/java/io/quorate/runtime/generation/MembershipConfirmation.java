@@ -36,8 +36,8 @@ final class MembershipConfirmation {
     }
 
     /**
-     * @param pending receives an action that fails the change, and holds it until the change
-     *     completes. An owner that closes the lanes runs it
+     * @param pending holds an action that fails the change, until the change completes. Whoever
+     *     closes the lanes must run the actions that are left in this queue
      */
     CompletionStage<Membership> of(MembershipChange change, Queue<Runnable> pending) {
         long expected = change.expectedVersion() - running.generation().versions();

@@ -194,8 +194,8 @@ final class Succession implements GenerationMachine.Listener {
     }
 
     /**
-     * Whether earlier generations are stored although the newest one serves. A lagging node may
-     * apply the next {@link Seal.Close} meanwhile.
+     * Whether the newest generation is active while earlier ones are still stored. The phase alone
+     * does not tell: a lagging node may apply the next {@link Seal.Close} during this time.
      */
     private boolean isRetiring() {
         return !chain.earlier().isEmpty()

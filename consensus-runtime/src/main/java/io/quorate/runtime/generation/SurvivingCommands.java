@@ -57,14 +57,18 @@ final class SurvivingCommands {
         this.format = format;
     }
 
-    /** Adds the commands that are in effect in a log, which must stay open. */
+    /**
+     * Adds the commands of a log, except those that later records or the snapshot have superseded.
+     * The log must stay open.
+     */
     void add(ReplicaLog log, Optional<SnapshotInfo> snapshot) {
         List<Bytes> outlines = new ArrayList<>();
         Map<Key, Long> lsns = new HashMap<>();
         log.replay(
                 (lsn, record) -> {
                     commandsIn(record).keySet().forEach(key -> lsns.put(key, lsn));
-                    // A copy, since an outline may be a view that keeps its whole record in memory.
+                    // Copy the outline (the record without its commands): it may be a view that
+                    // keeps the whole record in memory.
                     outlines.add(Bytes.wrap(format.outline(record).toByteArray()));
                 });
         List<Key> commands = new ArrayList<>();
@@ -97,9 +101,10 @@ final class SurvivingCommands {
     }
 
     /**
-     * Passes the commands after a position to {@code batches}, in order.
+     * Passes the commands after a position to {@code batches}, in order. Stops before the first
+     * command that is damaged in all logs.
      *
-     * @return the position of the first command that is damaged in all logs, where it has stopped
+     * @return the position of that damaged command; empty if there is none
      */
     OptionalLong forEachBatchAfter(long position, Consumer<List<Decision>> batches) {
         List<Decision> batch = new ArrayList<>();

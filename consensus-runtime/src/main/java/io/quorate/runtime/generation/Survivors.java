@@ -68,8 +68,9 @@ public final class Survivors {
     }
 
     /**
-     * Ignores a node's storage if another storage remembers a different incarnation of that node:
-     * nodes that were wiped together may have begun a separate history.
+     * Selects the storages to recover from. A node's storage is ignored if another storage
+     * remembers a different incarnation of that node: nodes that were wiped together may have begun
+     * a separate history.
      *
      * @param members the members that the group began with
      * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Invalid} if the storages

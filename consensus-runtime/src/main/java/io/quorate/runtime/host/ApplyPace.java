@@ -28,7 +28,7 @@ final class ApplyPace {
     private boolean armed;
 
     /**
-     * @param onLoop runs an action in a batch of the loop lane
+     * @param onLoop runs an action on the loop lane, as part of a batch of the {@link CoreLoop}
      */
     ApplyPace(Lanes lanes, Consumer<Runnable> onLoop) {
         this.lanes = lanes;

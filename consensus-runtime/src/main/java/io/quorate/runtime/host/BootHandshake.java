@@ -31,12 +31,14 @@ import org.slf4j.LoggerFactory;
  *
  * <p>After each boot, a node introduces itself to its peers. It sends no protocol message to a peer
  * until that peer has durably stored the new boot and acknowledged it. Each peer compares the new
- * boot with the last one that it stored. A different incarnation means that the storage was wiped.
- * If the storage does not remember the earlier boot, or has fewer records than that boot reported,
- * it is an older copy. A node that learns either about itself stops permanently.
+ * boot with the last one that it stored. A different incarnation (the ID that a storage gets when
+ * it is created) means that the storage was wiped. If the storage does not remember the earlier
+ * boot, or has fewer records than that boot reported, it is an older copy. A node that learns
+ * either about itself stops permanently.
  *
- * <p>A storage that has {@linkplain Incarnations#replaceAt replaced} the lost one confirms the
- * boots of earlier incarnations as if they were its own.
+ * <p>The exception is a storage that was marked as the {@linkplain Incarnations#replaceAt
+ * replacement} of a lost one: it confirms the boots of earlier incarnations as if they were its
+ * own.
  *
  * <p>Used on the loop lane, except for {@link #begin}.
  */
@@ -90,8 +92,8 @@ final class BootHandshake implements PeerGate {
     private long ticks;
 
     /**
-     * The initial size of the group. A node with newly created storage may send only after half
-     * this many nodes have acknowledged it.
+     * The initial number of members. A node with newly created storage may send protocol messages
+     * only after half this many peers have acknowledged its boot.
      */
     private int initialSize;
 
@@ -406,8 +408,9 @@ final class BootHandshake implements PeerGate {
     }
 
     /**
-     * Stops the replica, unless the disk is full. Then the write is retried, and peers wait for
-     * their acknowledgements until there is free space.
+     * Handles a failed write of the metadata record. If the disk is full, the write is retried, and
+     * peers wait for their acknowledgements until there is free space. Any other failure stops the
+     * replica.
      */
     private void notSaved(Throwable failure) {
         boolean isFull =

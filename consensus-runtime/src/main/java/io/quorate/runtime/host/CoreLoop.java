@@ -65,8 +65,8 @@ final class CoreLoop<M> implements Loop<M> {
     private final Sleep sleep;
 
     /**
-     * The ticks that may always be postponed. With many groups, a timer for each would cost more
-     * than their work.
+     * How many ticks may be postponed even if the core allows fewer. On a node with many groups, a
+     * timer for every tick of every group would cost more than processing the ticks.
      */
     private final int quietTicksMin;
 
@@ -445,7 +445,7 @@ final class CoreLoop<M> implements Loop<M> {
         snapshots.flush(log.bytes());
         log.release(effects.releaseBelow);
         advancePipeline();
-        // No tick follows that would refresh the status of a sleeping replica.
+        // A sleeping replica gets no tick that would refresh its status later, so refresh it now.
         board.refresh(!effects.events.isEmpty() || sleep.isAsleep());
         board.publishAll(effects.events);
         effects.reset(log.lastLsn(), pipeline.decided());

@@ -4,10 +4,12 @@ import io.quorate.runtime.Input;
 import io.quorate.runtime.ProtocolCore;
 
 /**
- * Delivers ticks to a core without waiting for them. Used on the loop lane.
+ * Delivers ticks to a core at once, without waiting for their time to pass, so that its election
+ * timeout expires sooner. Used on the loop lane.
  *
- * <p>A leader's lease relies on its followers' election timeouts. So a core that may have made a
- * lease promise must get no more ticks than have really passed since its last message.
+ * <p>A leader's lease relies on its followers' election timeouts. So a core that may have promised
+ * not to support another leader must get no more ticks than have really passed since its last
+ * message.
  *
  * @param <M> the core's messages
  */
@@ -39,14 +41,14 @@ final class FastForward<M> {
     }
 
     /**
-     * Whether a campaign is requested, and still safe: the core has received no message, and so has
-     * promised nothing.
+     * Whether an immediate election was requested and is still safe: the core has received no
+     * message, so no leader's lease depends on it.
      */
     boolean isCampaignRequested() {
         return isCampaignRequested && !hasReceivedMessage;
     }
 
-    /** Starts the election of a requested campaign. */
+    /** Starts the election that {@link #requestCampaign} has requested. */
     void campaign() {
         isCampaignRequested = false;
         toElection(TICKS_MAX);

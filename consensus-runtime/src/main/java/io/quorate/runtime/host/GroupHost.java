@@ -40,8 +40,8 @@ public interface GroupHost extends EngineHost {
     void whenAwake(Runnable task);
 
     /**
-     * Notifies these nodes, with retries, that this node no longer leads the group, so that their
-     * replicas do not sleep on as its followers.
+     * Notifies these nodes, with retries, that this node no longer leads the group. Otherwise their
+     * sleeping replicas would keep treating it as the leader.
      */
     void releaseFollowers(List<NodeId> followers);
 
@@ -57,6 +57,9 @@ public interface GroupHost extends EngineHost {
     /** Whether this node starts the election if the group has no leader. */
     boolean isPreferred(List<NodeId> voters);
 
-    /** Whether the group has never received a message on this node, and so has promised nothing. */
+    /**
+     * Whether the group has never received a message on this node, so that no leader's lease
+     * depends on this replica.
+     */
     boolean isNew();
 }

@@ -69,8 +69,8 @@ final class GroupSleep<M> implements Sleep, HostedReplica {
     private volatile Optional<Asleep> asleep = Optional.empty();
 
     /**
-     * The ticks since the replica woke. The next two fields count those since its last request, and
-     * since its last message.
+     * The ticks since the replica woke. The next two fields count the ticks since its last request
+     * and since its last message, respectively.
      */
     private long awakeTicks;
 
@@ -88,7 +88,10 @@ final class GroupSleep<M> implements Sleep, HostedReplica {
     /** Whether the core of a sleeping leader got a message in this batch. */
     private boolean hasSteppedAsleep;
 
-    /** The members that this leader has asked to sleep, and has not released since. */
+    /**
+     * The members that this leader has asked to sleep. They must be notified when it stops leading;
+     * see {@link GroupHost#releaseFollowers}.
+     */
     private List<NodeId> followers = List.of();
 
     private GroupSleep(
@@ -256,8 +259,9 @@ final class GroupSleep<M> implements Sleep, HostedReplica {
     }
 
     /**
-     * The read mode to use after a sleep. The core's lease has expired, and the core has not
-     * counted the sleep in the time since its last contact.
+     * Adjusts a read's mode for a recent sleep, during which the core got no ticks. A lease read
+     * becomes linearizable, because the lease has expired. A stale read gets a tighter bound,
+     * because the core underestimates the time since its last contact.
      */
     @Override
     public ReadMode adjust(ReadMode mode) {
@@ -289,8 +293,9 @@ final class GroupSleep<M> implements Sleep, HostedReplica {
             return;
         }
         if (status.leading() && hasSent) {
-            // A heartbeat that arrived after the request to sleep would wake the follower again. So
-            // wait for a response to the heartbeat first.
+            // This batch may have sent a heartbeat. If it arrived after the request to sleep, it
+            // would wake the follower again. So check again in the next batch, such as the one that
+            // handles the response.
             hasTicked = true;
         } else if (status.leading() && areFollowersReady(status)) {
             followers = peersOf(status);

@@ -25,8 +25,8 @@ final class HostMessages {
     static final int OFFER = 1;
 
     /**
-     * Requests a window of chunks, starting at an offset. At the end of the snapshot, it requests
-     * nothing, and reports that the receiver is busy storing or installing it.
+     * Requests a window of chunks, starting at an offset. If the offset is the end of the snapshot,
+     * the message only reports that the receiver is still storing or installing the snapshot.
      */
     static final int FETCH = 2;
 
@@ -42,7 +42,10 @@ final class HostMessages {
     /** Announces the sender's current boot. */
     static final int INTRODUCTION = 6;
 
-    /** Responds to an introduction with the receiver's latest boot that the sender has stored. */
+    /**
+     * Responds to an introduction with the introducing node's latest boot that the responder has
+     * stored.
+     */
     static final int INTRODUCTION_ACK = 7;
 
     /**
@@ -54,7 +57,7 @@ final class HostMessages {
     /** Announces that the leader goes to sleep, with its epoch and its decided position. */
     static final int SLEEP = 9;
 
-    /** Confirms a {@link #SLEEP}, and repeats its numbers. */
+    /** Confirms a {@link #SLEEP}, and echoes its epoch and decided position. */
     static final int ASLEEP = 10;
 
     /** Asks a sleeping peer to wake. It has no payload. */

@@ -4,7 +4,10 @@ import io.quorate.api.NodeId;
 import io.quorate.api.Storage;
 import io.quorate.runtime.host.KnownBoots.Boot;
 
-/** Reads and writes the boots that a storage remembers, while no engine runs on it. */
+/**
+ * Reads and writes a storage's {@link KnownBoots} while no engine runs on it. An incarnation is one
+ * storage of a node: a node whose storage is wiped and created again has a new incarnation.
+ */
 public final class Incarnations {
 
     private Incarnations() {}
@@ -19,8 +22,9 @@ public final class Incarnations {
     }
 
     /**
-     * Whether the storage {@code witness} remembers another incarnation of a node than {@code own},
-     * and {@code own} has not replaced that incarnation.
+     * Whether {@code own} conflicts with what a peer's storage remembers about {@code node}. That
+     * is the case if {@code witness} has recorded a different incarnation of the node, and {@code
+     * own} is not marked as the replacement of that incarnation.
      */
     public static boolean isDisowned(NodeId node, Storage own, Storage witness, int group) {
         Boot known = boots(witness, group).known(node);

@@ -24,8 +24,8 @@ final class KnownBoots {
     static final int OWN_MAX = 4_096;
 
     /**
-     * The low bits of a boot number, which count the boots. The higher bits hold the position at
-     * which the incarnation has replaced an earlier one, so a later incarnation has higher boot
+     * How many low bits of a boot number count the boots. The higher bits hold the log position at
+     * which this incarnation replaced an earlier one, so a later incarnation has higher boot
      * numbers.
      */
     private static final int COUNT_BITS = 20;
@@ -97,8 +97,7 @@ final class KnownBoots {
     }
 
     /**
-     * Whether {@code boot}, which belongs to another incarnation, is from one that this incarnation
-     * has replaced.
+     * Whether this incarnation has replaced the different incarnation that {@code boot} belongs to.
      */
     boolean hasReplaced(Boot boot) {
         return boot.number() >> COUNT_BITS < bootCount >> COUNT_BITS;

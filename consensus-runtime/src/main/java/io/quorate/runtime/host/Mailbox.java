@@ -76,7 +76,10 @@ final class Mailbox<T> {
         return put(item, 1);
     }
 
-    /** Like {@link #put(Object)}, for an item that is as much work as {@code weight} plain ones. */
+    /**
+     * Like {@link #put(Object)}, for an item that counts as {@code weight} items toward {@link
+     * #POSTPONED_MAX}.
+     */
     boolean put(T item, int weight) {
         return put(item, weight, false, true);
     }

@@ -4,22 +4,26 @@ import io.quorate.api.ConsensusError;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The memory that the groups of a node share. A share may grow only while it is smaller than the
- * memory that is still free. So one share takes at most half, {@code n} shares take equal parts,
- * and a newcomer always finds some. Thread-safe.
+ * The memory limit for requests that the groups of a node have in common. Each queue of requests
+ * accounts for its memory in a {@link Share}, which may grow only while it is smaller than the
+ * memory that is still free. So one share takes at most half, {@code n} busy shares take equal
+ * parts, and some memory is always left for a new share. Thread-safe.
  */
 public final class MemoryBudget {
 
     /** The memory that a request takes besides its command. */
     private static final int OVERHEAD_BYTES = 256;
 
-    /** The size of a closed share: no sum of additions makes it positive. */
+    /**
+     * The size that marks a share as closed: so negative that later additions cannot make it
+     * positive.
+     */
     private static final long CLOSED = Long.MIN_VALUE / 2;
 
     private final long bytesMax;
     private final AtomicLong used = new AtomicLong();
 
-    /** Creates a budget; {@link Long#MAX_VALUE} counts nothing. */
+    /** Creates a budget. With {@link Long#MAX_VALUE}, it is unlimited and does not track usage. */
     public MemoryBudget(long bytesMax) {
         this.bytesMax = bytesMax;
     }
@@ -34,7 +38,7 @@ public final class MemoryBudget {
         return used.get();
     }
 
-    /** The requests of one queue. */
+    /** The part of the budget that the requests of one queue use. */
     public final class Share {
         private final AtomicLong own = new AtomicLong();
 

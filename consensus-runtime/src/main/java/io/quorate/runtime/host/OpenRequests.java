@@ -76,7 +76,8 @@ final class OpenRequests<M> implements RequestEffect.Handler {
             public void run() {
                 long id = lastId;
                 counters.add(Count.PROPOSALS, batch.commands().size());
-                // All enter the table first, so that all fail if a step stops the replica.
+                // Register all proposals before the first step, so that all of them are failed if a
+                // step stops the replica.
                 for (PendingProposal proposal : batch.proposals()) {
                     proposals.add(nextId(), proposal);
                 }
@@ -93,7 +94,7 @@ final class OpenRequests<M> implements RequestEffect.Handler {
     }
 
     /**
-     * @param mode is asked when the read reaches the core
+     * @param mode supplies the read mode; called only when the read is passed to the core
      */
     Work read(Supplier<ReadMode> mode, long deadlineNanos, CompletableFuture<ReadResult> outcome) {
         return new Work() {

@@ -21,9 +21,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Invariant: a message is sent only when the log is durable up to its {@code afterLsn}.
  *
- * <p>Invariant: no message is sent to a peer that has not acknowledged this node's boot. Such a
- * message is dropped. After an engine change, the newest one for each peer is kept instead, because
- * clients are waiting for the first election.
+ * <p>Invariant: no message is sent to a peer that has not acknowledged this node's boot (see {@link
+ * BootHandshake}). Such a message is dropped. After an engine change, the newest such message for
+ * each peer is instead kept until the acknowledgement arrives, because clients are waiting for the
+ * new engine's first election.
  *
  * @param <M> the core's messages
  */

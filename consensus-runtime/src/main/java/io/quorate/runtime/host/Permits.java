@@ -4,7 +4,8 @@ import java.util.LinkedHashMap;
 import java.util.Objects;
 
 /**
- * Limits how many replicas of a node do something at once. Those that wait take turns. Thread-safe.
+ * A non-blocking semaphore that limits how many replicas of a node do something at once, such as
+ * taking a snapshot. Waiters get a permit in FIFO order. Thread-safe.
  */
 final class Permits {
     private final LinkedHashMap<Holder, Runnable> waiting = new LinkedHashMap<>();
@@ -45,8 +46,8 @@ final class Permits {
         }
 
         /**
-         * As {@link #tryAcquire}. If none is free, {@code granted} runs later, on the thread that
-         * passes its permit on.
+         * As {@link #tryAcquire}, but queues for a permit if none is free. {@code granted} then
+         * runs when this holder gets a permit, on the thread that released it.
          */
         boolean acquireOrQueue(Runnable granted) {
             synchronized (Permits.this) {

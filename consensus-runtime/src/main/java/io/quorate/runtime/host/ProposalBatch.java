@@ -9,8 +9,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Proposals that have one future and one share of the proposal limits. The batch completes when the
- * last of them has an outcome.
+ * Proposals that share one future and one reservation against the proposal limits. The batch
+ * completes when the last of them has an outcome.
  */
 final class ProposalBatch {
 

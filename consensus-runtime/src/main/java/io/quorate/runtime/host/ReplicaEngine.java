@@ -194,7 +194,8 @@ public final class ReplicaEngine<M> implements ConsensusEngine {
                 || count == 0
                 || hasTooLarge(commands)
                 || reserve(count, bytes) != null) {
-            // One by one, the commands that fit are admitted, and the others get their reason.
+            // Propose one by one: commands that fit are admitted, and each other gets its own
+            // error.
             return ConsensusEngine.super.proposeAll(commands);
         }
         ProposalBatch batch = new ProposalBatch(commands, deadline(), () -> release(count, bytes));

@@ -96,7 +96,7 @@ final class SerialLane implements Executor {
         waiting.clear();
     }
 
-    /** Waits until the deadline for a task that another thread is running. */
+    /** Waits for a task that another thread is running to finish, at most until the deadline. */
     synchronized void awaitEnd(long deadlineNanos) {
         try {
             while (worker != null && worker != Thread.currentThread()) {

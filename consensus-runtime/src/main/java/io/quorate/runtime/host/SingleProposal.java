@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntConsumer;
 
-/** A proposal with its own future, and its own share of the proposal limits. */
+/** A proposal with its own future, and its own reservation against the proposal limits. */
 final class SingleProposal extends PendingProposal {
 
     private final int commandBytes;

@@ -6,8 +6,9 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * The time that a core has not counted because it slept. A core measures the age of its state in
- * ticks, so the bound of a stale read must allow for that time.
+ * Tracks the time for which a core slept, and so got no ticks. A core measures the age of its state
+ * in ticks, so it underestimates that age by this time. The staleness bound of a read must be
+ * corrected for that.
  */
 final class SleptTime {
     private final long tickNanos;
@@ -34,9 +35,10 @@ final class SleptTime {
     }
 
     /**
-     * Shortens the bound of a stale read, so that it holds although the core has not counted its
-     * sleep. Either the sleep is subtracted from the bound, or the last contact must have come
-     * after the core woke.
+     * Tightens the bound of a stale read, so that the caller's bound holds although the core did
+     * not count its sleep. Two bounds are safe, and the larger is used: the caller's bound minus
+     * the time slept, and the time since the core woke, capped at the caller's bound. If no time is
+     * left, the read becomes linearizable.
      */
     ReadMode tighten(ReadMode.Stale stale, long awakeTicks) {
         Duration despiteSleep = stale.bound().minusNanos(sleptNanos);

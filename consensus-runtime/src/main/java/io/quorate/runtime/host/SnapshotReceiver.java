@@ -98,8 +98,8 @@ final class SnapshotReceiver {
     }
 
     /**
-     * Whether a transfer from another node than {@code from} is making progress. Changing the
-     * sender would discard the bytes so far.
+     * Whether a transfer from a node other than {@code from} is making progress. Switching to
+     * another sender would discard the bytes received so far.
      */
     boolean isBusyWithOther(NodeId from) {
         Incoming transfer = incoming;

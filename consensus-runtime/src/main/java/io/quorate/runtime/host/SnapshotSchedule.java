@@ -4,9 +4,9 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Decides when the log has grown enough for a snapshot. The threshold is four times the bytes that
- * the last snapshot wrote, within 64 MiB to 512 MiB, but never less than that snapshot itself. So
- * under load, snapshots write less than the log does. When writes pause, a quarter of the threshold
- * is enough, because a snapshot then delays no client.
+ * the last snapshot wrote, clamped to between 64 MiB and 512 MiB, but never less than the bytes
+ * that it wrote. So under load, snapshots write less than the log does. When writes pause, a
+ * quarter of the threshold is enough, because a snapshot then delays no client.
  */
 final class SnapshotSchedule {
 

@@ -37,12 +37,15 @@ final class SnapshotSender<M> {
     private static final int CHUNK_BYTES_MAX = 256 << 10;
 
     /**
-     * The timeout once the last window is requested. Peers of older releases are silent while they
-     * install.
+     * The timeout of a transfer once the peer has requested the last window. It is long because
+     * peers that run older releases send nothing while they install the snapshot.
      */
     static final long INSTALL_NANOS = 60 * TransferTimer.TIMEOUT_NANOS;
 
-    /** The time that a peer needs to start on the next snapshot after an export was cancelled. */
+    /**
+     * After a new snapshot has cancelled the export of a checkpoint, further snapshots are
+     * postponed for this long, so that the waiting peer has time to start fetching the new one.
+     */
     private static final long RESTART_NANOS = 2 * TransferTimer.TIMEOUT_NANOS;
 
     /** The snapshot in the form that the peer fetches, and its open file. */
@@ -89,7 +92,7 @@ final class SnapshotSender<M> {
     private final boolean mayHaveOldPeers;
     private final Map<NodeId, Outgoing> transfers = new TreeMap<>();
 
-    /** When each peer was last sent an offer, until the next one is due. */
+    /** When each peer was last sent an offer. An entry is removed when the next offer is due. */
     private final Map<NodeId, Long> offeredNanos = new TreeMap<>();
 
     /** The files that are open, including those whose closing is queued. */
@@ -131,9 +134,10 @@ final class SnapshotSender<M> {
     }
 
     /**
-     * Repeats the offer throughout the transfer, so that the peer's core knows that the transfer is
-     * still running. The interval also spans transfers, so a peer that cannot take a snapshot is
-     * not flooded with offers.
+     * Sends or repeats the offer, at most once per retry interval. It is repeated throughout the
+     * transfer, so that the peer's core knows that the transfer is still running. The interval also
+     * applies from one transfer to the next, so a peer that cannot accept a snapshot is not flooded
+     * with offers.
      */
     private void offerIfDue(NodeId to, Outgoing outgoing) {
 
@@ -153,7 +157,10 @@ final class SnapshotSender<M> {
         }
     }
 
-    /** Returns null until a checkpoint is exported, and if the snapshot has just been replaced. */
+    /**
+     * Opens the snapshot for a transfer. Returns null if it is a checkpoint that has not been
+     * exported as a stream yet, or if it has just been replaced.
+     */
     private @Nullable Stream open(SnapshotInfo snapshot) {
         SnapshotInfo info = store.transferable().orElse(null);
         if (info == null || info.position() != snapshot.position()) {
@@ -203,8 +210,9 @@ final class SnapshotSender<M> {
     }
 
     /**
-     * Whether a new snapshot would cancel an export that is needed: by a transfer that has no file
-     * yet or is about to begin, or by a repair or an engine change.
+     * Whether new snapshots must wait, because they would cancel the export of a checkpoint that is
+     * still needed. It may be needed by a transfer that has no file yet or is about to begin, by a
+     * repair, or by an engine change.
      */
     boolean isExportNeeded() {
         return brokenNanos.isPresent()

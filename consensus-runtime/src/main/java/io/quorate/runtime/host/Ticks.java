@@ -40,7 +40,7 @@ final class Ticks {
         this.wake = wake;
     }
 
-    /** Stops all ticks until the next {@link #begin}. Their time does not count. */
+    /** Stops all ticks until the next {@link #begin}. The ticks missed meanwhile are dropped. */
     synchronized void suspend() {
         isSuspended = true;
         armed = false;

@@ -46,7 +46,10 @@ final class WorkerPool implements Executor {
         LockSupport.unpark(called);
     }
 
-    /** Returns the thread to unpark, if there is one. */
+    /**
+     * Picks an idle thread or starts a new one, if tasks wait and no thread is being woken yet.
+     * Returns the thread that the caller must unpark, if any.
+     */
     private @Nullable Thread callWorker() {
         if (waking != null || tasks.isEmpty()) {
             return null;

@@ -1,4 +1,7 @@
-/** The host: it gives a protocol core threads, time, a log, a network and a state machine. */
+/**
+ * The host, which runs a protocol core: it provides the threads, the clock, the log, the network
+ * and the state machine.
+ */
 @NullMarked
 package io.quorate.runtime.host;
 

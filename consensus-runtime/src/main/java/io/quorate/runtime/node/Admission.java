@@ -15,13 +15,13 @@ import org.slf4j.LoggerFactory;
  *
  * <ul>
  *   <li>A replica accepts only messages of its own {@link Lineage}. Each founder (initial member)
- *       counts the group's lives separately, so a founder that has accepted no message yet adopts a
- *       peer's later life.
+ *       counts on its own how often the group was added ({@link Lineage#life}), so the counts can
+ *       differ. A founder that has accepted no message yet therefore adopts a peer's higher count.
  *   <li>A founder takes part once half of the founders have acknowledged its node's boot. If the
  *       node has lost earlier data, one of them detects that.
- *   <li>A replica that has joined may follow a removed replica on the same node, whose promises it
- *       does not know. Until it has caught up, it ignores the peers that may still mistake it for
- *       the removed one.
+ *   <li>A replica that has joined may be the successor of a removed replica on the same node, and
+ *       does not know what that replica promised. Until it has caught up, it ignores peers whose
+ *       decided position is below its join position: they may still mistake it for the removed one.
  * </ul>
  */
 final class Admission {

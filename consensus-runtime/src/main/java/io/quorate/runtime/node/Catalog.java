@@ -15,8 +15,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * The list of a node's groups, with their metadata records. It is a log in the shared storage, so
- * its changes share the groups' syncs. Thread-safe.
+ * The list of a node's groups, with their metadata records. It is stored as a log in the shared
+ * storage, so the same disk syncs cover its changes and the groups' records. Thread-safe.
  *
  * <p>Invariant: a change is durable before any record that a group appends later. So a caller must
  * {@link #awaitDurable wait} for a change only if something other than such a record depends on it.

@@ -58,7 +58,10 @@ final class CatalogContents {
         return replicas.size() + lives.size();
     }
 
-    /** The lineage for a new group: the life after the last one that this node has removed. */
+    /**
+     * The lineage for a new group. Its {@link Lineage#life} is one more than that of the last
+     * removed group with this number and these founders, or 1 if there was none.
+     */
     Lineage next(int group, long founders) {
         return new Lineage(founders, lives.getOrDefault(new Founded(group, founders), 0) + 1);
     }
@@ -87,8 +90,8 @@ final class CatalogContents {
     }
 
     /**
-     * Records that rebuild these contents, even if they are replayed after any suffix of the
-     * earlier records.
+     * The records that rebuild these contents, for rewriting the catalog's log. The result is the
+     * same if any suffix of the old log is replayed before them.
      */
     List<Bytes> records() {
         List<Bytes> records = new ArrayList<>();

@@ -14,7 +14,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** The logs of the groups in a catalog. A log's name is the number by which its group uses it. */
+/**
+ * The logs of the groups in a catalog. A log's "name" is the number that its group uses for it, as
+ * opposed to the number that the shared storage has allocated.
+ */
 record CatalogLogs(CatalogContents catalog, Function<String, Optional<LogFormat>> ofEngine)
         implements LogDirectory {
 

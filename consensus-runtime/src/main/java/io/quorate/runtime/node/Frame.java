@@ -5,8 +5,9 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The payload of an envelope between nodes that carries a group's message. Numbers are big-endian:
- * the group (2 bytes), its lineage (12), the position (8), and the message.
+ * A group's message with a header that identifies the group, as the payload of an envelope between
+ * nodes. The layout is big-endian: the group (2 bytes), its lineage (12), the decided position (8),
+ * and the message.
  *
  * @param decided the position up to which the sender knows the group's decisions
  */

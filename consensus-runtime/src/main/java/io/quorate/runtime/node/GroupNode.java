@@ -133,8 +133,8 @@ public final class GroupNode implements ReplicaRuntime.Node {
                                             + state.lastApplied()
                                             + "; give each group an empty one of its own");
                         }
-                        // A sole voter decides without any message, so its lineage is final at
-                        // once.
+                        // A sole voter decides without receiving any message, so its lineage is
+                        // final at once, not only after the first message from a peer.
                         boolean decidesAlone =
                                 Membership.initial(members).voters().equals(List.of(node.self()));
                         node.catalog()
@@ -431,7 +431,10 @@ public final class GroupNode implements ReplicaRuntime.Node {
         }
     }
 
-    /** Refuses further changes, and waits for those under way. Returns false the second time. */
+    /**
+     * Refuses further changes, and waits for those under way. Returns false if the node was already
+     * closed.
+     */
     private synchronized boolean beginClose() {
         boolean wasOpen = !isClosed;
         isClosed = true;

@@ -42,7 +42,9 @@ final class GroupSettings {
     private final Map<String, Map<String, String>> ofNode = new TreeMap<>();
     private final Engines engines;
 
-    /** Caches checked settings, so that groups with the same founding share one object. */
+    /**
+     * Caches validated settings, so that groups with an equal {@link Founding} share one object.
+     */
     private final Map<Founding, Settings> known = new ConcurrentHashMap<>();
 
     private volatile boolean hasPriority;
@@ -97,7 +99,8 @@ final class GroupSettings {
     }
 
     /**
-     * Whether the node or any of its groups has set a priority, which balancing would work against.
+     * Whether the node or any of its groups has set an election priority. Leader balancing would
+     * conflict with such a priority.
      */
     boolean hasPriority() {
         return hasPriority;

@@ -115,8 +115,8 @@ final class GroupStorage implements HostedStorage {
     }
 
     /**
-     * Does nothing: renaming keeps out builds that cannot change engines, and none of those opens a
-     * shared storage.
+     * Does nothing. Renaming only serves to stop builds without engine changes from opening a
+     * storage, and those builds cannot open a shared storage anyway.
      */
     @Override
     public void rename(String engine) {}

@@ -16,8 +16,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An open group: the same sessions and switchable engine that a replica on its own has, on views of
- * the node's storage, transport and threads.
+ * An open group. It has the same sessions and switchable engine as a standalone replica, but runs
+ * them on the node's shared storage, transport and threads.
  */
 final class HostedGroup implements ReplicaRuntime.Group {
     private final int number;
@@ -199,8 +199,8 @@ final class HostedGroup implements ReplicaRuntime.Group {
         }
 
         /**
-         * Wakes the replica: its leader may be down, which it would notice too late while it
-         * sleeps.
+         * Wakes the replica, because a sleeping replica would notice too late that its leader is
+         * down.
          */
         @Override
         public void onSubmit() {

@@ -27,7 +27,10 @@ import java.util.stream.Stream;
  */
 final class LeaderBalancer {
 
-    /** A group whose transfer has failed keeps its leader for this many silence timeouts. */
+    /**
+     * After a failed transfer, a group is not transferred again for this many {@linkplain
+     * SharedParts#timeoutNanos silence timeouts}.
+     */
     private static final int RETRY_TIMEOUTS = 30;
 
     /**
@@ -36,7 +39,7 @@ final class LeaderBalancer {
      */
     private static final int LAG_MAX = 1_024;
 
-    /** A node on which more groups lag than this takes no leaderships at all. */
+    /** If more groups than this lag on a node, no leadership at all is transferred to that node. */
     private static final int LAGGING_MAX = 256;
 
     private record Transfer(HostedGroup group, NodeId target) {}
@@ -49,7 +52,10 @@ final class LeaderBalancer {
     private final ArrayDeque<Transfer> planned = new ArrayDeque<>();
     private final Map<HostedGroup, Long> failedNanos = new HashMap<>();
 
-    /** The applied position of each group that was behind its decisions at the last tick. */
+    /**
+     * For each group whose applied position was below its decided position at the last tick: that
+     * applied position.
+     */
     private final Map<Integer, Long> behindAt = new HashMap<>();
 
     private final Set<Integer> lagging = new TreeSet<>();
@@ -88,7 +94,8 @@ final class LeaderBalancer {
     }
 
     /**
-     * @param isElecting whether this node has elections to run, which change the counts
+     * @param isElecting whether this node has elections to run, which will change how many groups
+     *     each node leads
      */
     void onTick(boolean isElecting, long nowNanos) {
         if (!isOn.getAsBoolean()) {
@@ -151,7 +158,7 @@ final class LeaderBalancer {
                 break;
             }
             int share = Math.max(1, (leading - peer.leading()) / (peers.size() + 1));
-            // A transfer pauses the writes of a group, so those that sleep go first.
+            // A transfer pauses a group's writes, so prefer sleeping groups.
             Stream.concat(ledGroups().filter(HostedGroup::isAsleep), ledGroups())
                     .filter(
                             group ->

@@ -14,9 +14,9 @@ import java.util.stream.Collectors;
  * messages only within one lineage, so a group that is added again never receives a message of the
  * removed one.
  *
- * @param founders a hash of the members and the engine that the group began with
- * @param life 1 for the first group with this number and these founders, and one more each time it
- *     is removed and added again
+ * @param founders a hash of the group's initial members and initial engine
+ * @param life a counter: 1 for the first group with this number and these founders, and one more
+ *     each time the group is removed and added again
  */
 record Lineage(long founders, int life) {
     static final Lineage NONE = new Lineage(0, 0);

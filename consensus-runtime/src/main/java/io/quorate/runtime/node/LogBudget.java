@@ -18,18 +18,21 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the records of all groups within {@link NodeLimits#logBytesMax}: beyond it, the groups with
- * the most records take snapshots. A group takes none while its records are smaller than its
- * snapshot, so snapshots never write more than the log does. Used on the node's loop lane.
+ * Keeps the total log size of all groups within {@link NodeLimits#logBytesMax}. Above that limit,
+ * the groups with the largest logs take snapshots and compact their logs. A group takes no snapshot
+ * while its log is smaller than its current snapshot, so snapshots never write more than the log
+ * does. Used on the node's loop lane.
  */
 final class LogBudget {
 
-    /** Each command counts as at least this many bytes, for the memory that indexes it. */
+    /**
+     * Each command counts as at least this many bytes, to account for its in-memory index entry.
+     */
     private static final long COMMAND_BYTES_MIN = 256;
 
     /**
-     * A group may keep records for a peer that catches up, so it is compacted again after this many
-     * checks.
+     * After this many checks, a group may be compacted again even without new commands: the last
+     * compaction may have kept records for a peer that was catching up.
      */
     private static final int RETRY_CHECKS = 20;
 

@@ -196,8 +196,8 @@ final class MemberChanges {
     }
 
     /**
-     * Proposes a blank command, and passes its position to {@code position} if it is decided and
-     * these members are still in effect.
+     * Proposes a no-op command. If it is decided and {@code members} are still in effect, passes
+     * its log position to the callback {@code position}.
      */
     private static CompletionStage<?> confirm(
             HostedGroup group, Membership members, LongConsumer position) {

@@ -51,8 +51,8 @@ final class MemberRequests {
             Request request = entry.getValue();
             if (request.outcome.isDone()) {
                 requests.remove(entry.getKey());
-                // Drop these peers after a delay, so that their connections stay until a joined
-                // group is open.
+                // Remove the request's members from the node's peers only after a delay. After a
+                // join, this keeps their connections open until the group has been opened.
                 node.control()
                         .loopAfter(
                                 node.timeoutNanos(),

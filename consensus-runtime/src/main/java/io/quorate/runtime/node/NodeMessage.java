@@ -25,10 +25,10 @@ sealed interface NodeMessage {
      * Shows that the sender is up.
      *
      * @param boot the ID of the sender's boot
-     * @param leading how many groups it leads; -1 if it takes no part in balancing
+     * @param leading how many groups the sender leads; -1 if it takes no part in leader balancing
      * @param lagging groups whose state machine at the sender is too far behind to lead
-     * @param released groups whose replicas at the receiver must no longer sleep as the sender's
-     *     followers
+     * @param released groups that the sender has stopped leading, so that the receiver's sleeping
+     *     replicas must no longer treat it as their leader
      */
     record Heartbeat(long boot, int leading, List<Integer> lagging, List<Integer> released)
             implements NodeMessage {

@@ -26,8 +26,8 @@ final class OpeningPace {
     }
 
     /**
-     * Whether many groups are being opened, as at a start. The peers may not have them yet, so
-     * their elections would be wasted.
+     * Whether many groups are being opened, as during startup. The peers may not have opened these
+     * groups yet, so elections in them would be wasted.
      */
     boolean isRapid() {
         return opened >= RAPID;

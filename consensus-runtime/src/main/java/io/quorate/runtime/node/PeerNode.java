@@ -14,8 +14,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class PeerNode {
 
     /**
-     * The silence timeout, in ticks of the node. Ticks stop while this node is paused, so its own
-     * pause is not mistaken for the peer's silence.
+     * The silence timeout: a peer counts as down after this many ticks without a message. Ticks
+     * stop while this node is paused, so its own pause is not mistaken for the peer's silence.
      */
     static final int SILENT_TICKS = 10;
 
@@ -110,9 +110,9 @@ final class PeerNode {
     }
 
     /**
-     * Lists a group as released in all heartbeats until the peer has been up for two silence
-     * timeouts. If all those heartbeats are lost, the peer counts this node as down, which has the
-     * same effect.
+     * Notifies the peer that this node no longer leads a group. The group is listed in all
+     * heartbeats until the peer has been up for two silence timeouts. If all those heartbeats are
+     * lost, the peer counts this node as down, and so stops treating it as the leader anyway.
      */
     void release(int group) {
         released.put(group, 2 * SILENT_TICKS);

@@ -45,8 +45,8 @@ final class PeerNodes {
     }
 
     /**
-     * Replaces one list of members. If lists disagree about a node's address, the oldest that is
-     * still in use counts.
+     * Replaces one of the member lists whose union forms the peers. If the lists disagree about a
+     * node's address, the oldest address that is still in any list is used.
      */
     synchronized void replaceMembers(List<Member> before, List<Member> after) {
         boolean hasChanged = false;
@@ -79,7 +79,10 @@ final class PeerNodes {
         }
     }
 
-    /** Returns whether the address has come into use, or gone out of it. */
+    /**
+     * Adds {@code change} to the reference count of a member's address. Returns whether the address
+     * was thereby added or removed.
+     */
     private boolean count(Member member, int change) {
         Map<String, Integer> counts =
                 addresses.computeIfAbsent(member.id(), id -> new LinkedHashMap<>());

@@ -12,7 +12,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@link GroupHost} of one group: it connects the sleep of the group's replicas to the node.
+ * The {@link GroupHost} of one group. It tells the node when the group's replica wakes, and tells
+ * the replica which peer nodes are up.
  */
 final class SharedHost implements GroupHost {
     private final int group;
@@ -48,8 +49,8 @@ final class SharedHost implements GroupHost {
     }
 
     /**
-     * Records that a node no longer leads the group, although this replica may sleep as its
-     * follower.
+     * Records a node's notice that it no longer leads the group. This replica may be asleep and
+     * still regard that node as its leader.
      */
     void onReleased(NodeId leader, long nowNanos) {
         release = new Release(leader, nowNanos);

@@ -31,7 +31,10 @@ record SharedParts(
         return plan.self().id();
     }
 
-    /** The silence timeout, which is the unit of the node's other delays. */
+    /**
+     * The silence timeout: how long a peer may send nothing before it counts as down. The node's
+     * other delays are derived from it.
+     */
     long timeoutNanos() {
         return plan.nodeLimits().silenceTimeout().toNanos();
     }

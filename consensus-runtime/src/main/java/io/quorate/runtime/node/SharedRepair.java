@@ -60,10 +60,10 @@ public final class SharedRepair {
     }
 
     /**
-     * Creates the repair of a damaged log, for a node that has not started. It finds the groups in
-     * the outlines of the catalog.
+     * Creates the repair of a damaged log, for a node that has not started. It finds the groups by
+     * replaying the catalog's {@linkplain DamagedStorage#outlines record outlines}.
      *
-     * @param transport used by nothing else
+     * @param transport a transport that only the repair uses
      */
     public static Repair ofLog(
             DamagedStorage storage,
@@ -144,7 +144,7 @@ public final class SharedRepair {
 
     private Optional<CompletableFuture<Void>> fetch(int log, List<Member> members) {
         node.peers().replaceMembers(List.of(), members);
-        // The group may have moved on to nodes that the snapshot does not name.
+        // Ask all peers: the group may have gained members that the snapshot does not list.
         List<NodeId> peers = node.peers().all().stream().map(PeerNode::id).toList();
         if (members.stream().allMatch(member -> member.id().equals(node.self()))
                 || logs.format(log).isEmpty()) {

@@ -50,15 +50,18 @@ final class WakeScheduler {
         /** The group needs a wake-up, but not yet. */
         WAITING,
 
-        /** Another node should act, and this one does if that one does not. */
+        /**
+         * The group is due, but after the {@link #NOW} groups: for example, because the preferred
+         * node should have started its election and has not.
+         */
         AFTER_OTHERS,
 
         NOW
     }
 
     /**
-     * For a group that needs a wake-up: since when it needs one, when it was last woken, and how
-     * often.
+     * The retry state of a group that needs a wake-up: since when it has needed one, when it was
+     * last woken, and the number of attempts.
      */
     private static final class Trouble {
         private long sinceNanos;
@@ -73,7 +76,7 @@ final class WakeScheduler {
     private final WakeWindow window;
     private final OpeningPace opening;
 
-    /** The groups that needed a wake-up when all were last visited; the most urgent first. */
+    /** The groups that the last scan found in need of a wake-up, the most urgent first. */
     private final ArrayDeque<HostedGroup> due = new ArrayDeque<>();
 
     /** When a peer last came up, went down or restarted. */
@@ -105,8 +108,8 @@ final class WakeScheduler {
     }
 
     /**
-     * Whether groups are waiting for their first wake-up. Those that keep failing must not hold up
-     * other work.
+     * Whether groups are waiting for their first wake-up. Retries do not count, so that groups
+     * whose wake-ups keep failing do not hold up other work.
      */
     boolean isBusy() {
         Trouble next = troubles.get(due.peek());
@@ -250,8 +253,8 @@ final class WakeScheduler {
     }
 
     /**
-     * The delay before the next wake-up. The first one is half a tick, so that the other members
-     * have time to add the group too.
+     * The back-off before a group's next wake-up. The first delay is half a tick, so that the other
+     * members have time to add the group too.
      */
     private long backoffNanos(int attempts) {
         return attempts == 0

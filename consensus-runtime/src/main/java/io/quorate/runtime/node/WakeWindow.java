@@ -77,7 +77,8 @@ final class WakeWindow {
             size = Math.min(SIZE_MAX, size + 1);
         } else if (each.ticks >= PROMPT_TICKS) {
             each.isRated = true;
-            // Groups that were woken before the last halving say nothing about the new size.
+            // Halve only for a group that was woken after the last halving: the delay of an earlier
+            // group was caused by the old, larger window.
             if (each.ticks <= ticksSinceHalved) {
                 size = Math.max(SIZE_MIN, size / 2);
                 ticksSinceHalved = 0;

@@ -5,8 +5,8 @@ import io.quorate.api.SnapshotStore;
 import java.util.List;
 
 /**
- * A damaged snapshot whose log is intact. Any newer snapshot can replace it, as after a crash
- * during an install.
+ * A damaged snapshot whose log is intact. Any snapshot at the same or a later position can replace
+ * it: the storage then looks as it does after a crash during a snapshot install.
  */
 record DamagedSnapshot(int log, SnapshotStore snapshots) implements Missing {
     @Override

@@ -9,8 +9,8 @@ import java.util.OptionalInt;
 import java.util.SortedMap;
 
 /**
- * The logs in use on a node with many groups. A log has the same <em>name</em> on all nodes, but
- * each storage has its own number for it. Thread-safe.
+ * The logs in use on a node with many groups. Each log has two numbers: its <em>name</em>, which is
+ * the same on all nodes, and the number under which this node's storage keeps it. Thread-safe.
  */
 public interface LogDirectory {
 
@@ -33,8 +33,8 @@ public interface LogDirectory {
     boolean isKept(int stored);
 
     /**
-     * The records with which to rewrite each log that lists other logs, such as the catalog, by its
-     * storage number.
+     * The new contents of each log that lists other logs, such as the catalog of groups. The keys
+     * are storage numbers, and the values are the records with which a repair rewrites those logs.
      */
     Map<Integer, List<Bytes>> listings();
 

@@ -7,7 +7,7 @@ import java.util.List;
 
 /** What a {@link PeerSearch} fetches for one log. {@link RepairPlan} documents the methods. */
 interface Missing {
-    /** The log's name, which peers know it by. */
+    /** The number by which peers know the log: its name in a {@link LogDirectory}. */
     int log();
 
     SnapshotStore snapshots();

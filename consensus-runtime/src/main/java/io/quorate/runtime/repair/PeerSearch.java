@@ -188,8 +188,8 @@ final class PeerSearch<P extends Missing> {
     }
 
     /**
-     * Restarts all searches. A request lists only the first missing commands, so after any progress
-     * the next request may list commands that no peer has searched for yet.
+     * Ends the back-off of all searches. A request lists only the first missing commands, so after
+     * any progress the next request may list commands that no peer has searched for yet.
      */
     private void resetBackoffs() {
         cursors.values().forEach(cursor -> cursor.backoffNanos = 0);

@@ -140,8 +140,8 @@ public final class Repair implements AutoCloseable {
      */
     private boolean needsSnapshot(int log, long applied) {
         if (directory.isPresent()) {
-            // Each group replaces a damaged snapshot when it is opened, and the others need not
-            // wait.
+            // On a shared storage, each group replaces its damaged snapshot when it is opened, so
+            // that the other groups need not wait for it.
             return false;
         }
         boolean hasNewer =

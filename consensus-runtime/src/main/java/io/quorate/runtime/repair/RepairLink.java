@@ -44,8 +44,8 @@ public final class RepairLink {
     }
 
     /**
-     * A link that drops the messages about a log with another {@link LogDirectory#tag}. The tag
-     * travels as the envelope's generation.
+     * Creates a link that drops a message if the sender's {@link LogDirectory#tag} for the log
+     * differs from this node's. The tag is sent in the envelope's generation field.
      */
     public RepairLink(
             ClusterId cluster,

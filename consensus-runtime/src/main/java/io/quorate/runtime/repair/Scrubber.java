@@ -206,8 +206,8 @@ public final class Scrubber implements AutoCloseable {
     }
 
     /**
-     * Replaces the damaged snapshot of a log that no engine uses by a peer's. Cancelling the result
-     * ends the search.
+     * Fetches a peer's snapshot to replace the damaged snapshot of a log on which no engine is
+     * running. Cancelling the result ends the search.
      */
     public CompletableFuture<Void> fetchSnapshot(
             int log, List<NodeId> peers, Consumer<String> progress) {
@@ -330,7 +330,7 @@ public final class Scrubber implements AutoCloseable {
     }
 
     private void replaceDamagedSnapshot() {
-        // Listing the logs of many groups takes long.
+        // Check hasDamagedSnapshot first, because listing the logs of many groups is slow.
         List<Integer> damaged =
                 storage.hasDamagedSnapshot()
                         ? holdings.formats().keySet().stream()

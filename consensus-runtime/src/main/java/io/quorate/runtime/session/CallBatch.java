@@ -8,7 +8,10 @@ import java.util.List;
 /** Collects submissions with consecutive sequence numbers, which are sent as one {@link Run}. */
 final class CallBatch {
 
-    /** The results of a run arrive together, so a small command must not wait for large ones. */
+    /**
+     * The size limit of a batch. The results of a run arrive together, so without it a small
+     * command would wait for many large ones.
+     */
     private static final int BYTES_MAX = 256 << 10;
 
     private final Route.View view;

@@ -12,7 +12,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClientSession {
 
-    /** The limit for the commands in flight, so that they leave room in the transport's queues. */
+    /**
+     * The limit on the total size of the commands in flight, so that they leave room in the
+     * transport's queues.
+     */
     private static final long BYTES_MAX = 16 << 20;
 
     private final long id;

@@ -14,11 +14,12 @@ import java.util.stream.Stream;
 /**
  * Applies session commands, so that each submitted command reaches the application's state once.
  *
- * <p>Invariant: the sessions and keys depend on the applied commands alone, not on their batching.
- * Only the apply thread changes them.
+ * <p>Invariant: the sessions and idempotency keys depend on the applied commands alone, not on
+ * their batching. Only the apply thread changes them.
  *
- * <p>A state in memory gets the calls of one {@link Run} as one batch. A call with a key is
- * executed alone, because the next call may have the same key.
+ * <p>An in-memory state machine receives the {@linkplain SessionCommand.Call calls} of one {@link
+ * Run} as one batch. A call with an idempotency key is executed alone, because the next call may
+ * have the same key.
  */
 final class Deduplicator {
 
@@ -42,7 +43,10 @@ final class Deduplicator {
     private final SessionTable sessions = new SessionTable(SessionCommand.WINDOW_SIZE);
     private final IdempotencyKeys keys;
 
-    /** The group's time, for other threads; 0 until the first session is opened. */
+    /**
+     * The group's time, which is the latest timestamp of any applied command; 0 until the first
+     * session is opened. A copy for other threads to read.
+     */
     private volatile long timeMillis;
 
     private volatile boolean hasPlainCommands;
@@ -68,13 +72,14 @@ final class Deduplicator {
     }
 
     /**
-     * Whether the state may contain commands that were proposed directly. Any thread may call this.
+     * Whether the state may contain commands that were proposed without a session. Any thread may
+     * call this.
      */
     boolean hasPlainCommands() {
         return hasPlainCommands;
     }
 
-    /** Records that the state may contain commands that were proposed directly. */
+    /** Records that the state may contain commands that were proposed without a session. */
     void onPlainCommands() {
         if (!hasPlainCommands) {
             hasPlainCommands = true;
@@ -90,7 +95,9 @@ final class Deduplicator {
         return results;
     }
 
-    /** Applies the first decision, and the following ones that the state can execute with it. */
+    /**
+     * Applies the first decision, and any following ones that can be executed in the same batch.
+     */
     private List<Bytes> applyPrefix(List<Decision> decisions, State state) {
         Decision first = decisions.get(0);
         if (!SessionCommand.isMarked(first.command())) {
@@ -137,9 +144,10 @@ final class Deduplicator {
     }
 
     /**
-     * Applies the call of the first decision, and those that continue it.
+     * Applies the call in the first decision, together with the following calls of the same {@link
+     * Run}.
      *
-     * @return their outcomes, whose sequence numbers are consecutive
+     * @return the outcomes of the applied calls, whose sequence numbers are consecutive
      */
     private List<Bytes> call(SessionCommand.Call call, List<Decision> decisions, State state) {
         Decision decision = decisions.get(0);
@@ -178,7 +186,9 @@ final class Deduplicator {
     }
 
     /**
-     * Counts the first call and the calls that continue it, up to one that must not be executed.
+     * How many calls, starting with {@code first}, can be executed as one batch. The batch ends
+     * before a command that is not the next call of the same run, was already executed, or is
+     * outside the session's window.
      */
     private int runLength(
             SessionCommand.Call first, SessionTable.Session session, List<Decision> decisions) {
@@ -233,7 +243,10 @@ final class Deduplicator {
         return results;
     }
 
-    /** Captures all rows. Another thread may read them later. */
+    /**
+     * Captures all sessions, outcomes and keys as {@link SessionRows}, for a snapshot. Another
+     * thread may iterate over the result later.
+     */
     Iterable<Map.Entry<Bytes, Bytes>> captureRows() {
         List<Map.Entry<Bytes, Bytes>> captured = new ArrayList<>();
         captured.add(Map.entry(SessionRows.TIME_KEY, SessionRows.encodeTime(sessions.nowMillis())));

@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 
-/** Adds sessions to a state on disk, which commits their rows together with its own data. */
+/**
+ * Adds sessions to a state machine on disk. That state machine commits the {@link SessionRows}
+ * together with its own data.
+ */
 final class DurableSessions implements StateMachine {
 
     private final DurableStateMachine state;
@@ -74,8 +77,9 @@ final class DurableSessions implements StateMachine {
         if (snapshot.rows().isEmpty()) {
             state.restore(position, snapshot.state());
         } else {
-            // The snapshot is from before the application became a DurableStateMachine. The marker
-            // detects a crash that keeps the state but loses the rows.
+            // The snapshot has session rows in front of the state, so it dates from before the
+            // application became a DurableStateMachine. Set the marker first: if a crash keeps the
+            // restored state but loses the rows, the next start then detects that.
             marker.accept(position);
             state.restore(position, snapshot.state());
             Map<Bytes, Optional<Bytes>> added = new HashMap<>();

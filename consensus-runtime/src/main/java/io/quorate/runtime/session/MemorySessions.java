@@ -12,11 +12,12 @@ import java.util.Map;
 import java.util.function.LongConsumer;
 
 /**
- * Adds sessions to a state in memory. They are rebuilt like the state, from the snapshot and the
- * log.
+ * Adds sessions to an in-memory state machine. The sessions are rebuilt like the state, from the
+ * snapshot and the log.
  *
  * <p>Until the first session is opened, the application's state machine sees no difference, and its
- * snapshots are stored unchanged. After that, a snapshot begins with the mark and the rows.
+ * snapshots are stored unchanged. After that, a snapshot begins with {@link SessionCommand#MARK}
+ * and the {@link SessionRows}.
  */
 final class MemorySessions implements StateMachine, Deduplicator.State {
 

@@ -5,23 +5,24 @@ import java.util.List;
 
 /**
  * The outcome of one attempt to apply a {@link SessionCommand}. An application's result is encoded
- * as itself, unless it begins with the mark that all other outcomes have.
+ * unchanged, unless it happens to begin with {@link SessionCommand#MARK}. Such a result, and every
+ * other outcome, is encoded as that prefix, the kind and the detail.
  *
- * @param detail the application's result, or what the kind describes
+ * @param detail the application's result, or the detail that {@link Kind} documents
  */
 record Outcome(Kind kind, Bytes detail) {
 
-    /** The ordinals are stored. */
+    /** The kinds of outcomes. Their ordinals are persisted, so their order must not change. */
     enum Kind {
         /** The command has taken effect, in this attempt or an earlier one. */
         APPLIED,
         /** A session was opened; the detail is its ID in decimal. */
         OPENED,
-        /** The session has expired, so an earlier attempt may have taken effect. */
+        /** The session has expired, so it is unknown whether an earlier attempt took effect. */
         SESSION_EXPIRED,
         /** The idempotency key belongs to another command. This outcome is final. */
         KEY_REUSED,
-        /** The group remembers as many idempotency keys as it may. This outcome is final. */
+        /** The group has reached its limit of idempotency keys. This outcome is final. */
         TOO_MANY_KEYS,
         /** This attempt has failed, and another one may succeed; the detail says why. */
         RETRY

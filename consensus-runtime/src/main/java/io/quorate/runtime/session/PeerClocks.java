@@ -20,9 +20,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Exchanges clock readings with the members while commands are submitted, and estimates the group's
- * time from them. A member that has sent a reading also understands session commands; the reading
- * says whether its state can keep sessions. Thread-safe.
+ * Exchanges wall-clock readings with the members while commands are submitted, and estimates the
+ * {@linkplain GroupTime group's time} from them. The exchange also detects support for sessions: a
+ * member that sends a reading understands session commands, and its message says whether its state
+ * machine can keep sessions. Thread-safe.
  */
 final class PeerClocks {
 
@@ -37,7 +38,8 @@ final class PeerClocks {
     private final GroupTime time;
 
     /**
-     * This node and the peers that have answered, each with whether its state would lose sessions.
+     * For this node and each peer that has answered: whether its state machine would lose the
+     * sessions in a restart.
      */
     private final Map<NodeId, Boolean> lacksRows = new ConcurrentHashMap<>();
 
@@ -102,9 +104,9 @@ final class PeerClocks {
     }
 
     /**
-     * The timestamp for a new command. This node's clock counts only once it was compared with a
-     * peer's, since a clock that is ahead would expire all sessions and keys. Until then the result
-     * is empty, unless this node leads without any peer to ask.
+     * The timestamp for a new command. This node's clock is trusted only once it was compared with
+     * a peer's, since a clock that is ahead would expire all sessions and keys. Until then the
+     * result is empty, unless this node is the only member, or leads with no peer connected.
      */
     OptionalLong timestamp(EngineStatus status) {
         if (readings.knowsOthers() || status.membership().members().size() == 1) {
@@ -116,9 +118,9 @@ final class PeerClocks {
     }
 
     /**
-     * How far the group's time may still jump ahead of a timestamp. Until all members have
-     * answered, the median may be a clock that is behind, and the latest clock may be the right
-     * one.
+     * How far the group's time may still jump ahead of a timestamp; 0 once all members have
+     * answered. Until then, the median of the known clocks may be a clock that is behind, and the
+     * clock that is furthest ahead may be the correct one.
      */
     long possibleJumpMillis(Membership members, long timestamp) {
         boolean areAllKnown =
@@ -127,8 +129,8 @@ final class PeerClocks {
     }
 
     /**
-     * Whether the group has decided a blank command. A replica that has caught up by a snapshot
-     * learns it from its peers.
+     * Whether the group has decided a {@link SessionCommand.Blank}. A replica that skipped that
+     * command by installing a snapshot learns of it from its peers' clock messages.
      */
     boolean wasBlankDecided() {
         return hasPeerSeenBlank || hasAppliedBlank.getAsBoolean();
@@ -139,7 +141,10 @@ final class PeerClocks {
         return lacksRows.containsKey(node);
     }
 
-    /** Whether a member may run a build without sessions. No such build hosts many groups. */
+    /**
+     * Whether a member may be running an older build without sessions. Always false on a node with
+     * many groups, since every build that supports such nodes has sessions.
+     */
     boolean mayLackSessions(NodeId node) {
         return !hasAnswered(node) && context.host().isEmpty();
     }

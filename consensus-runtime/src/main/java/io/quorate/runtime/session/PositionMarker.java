@@ -8,7 +8,10 @@ import java.io.DataInputStream;
 /** A metadata record with the position at which this replica first applied a kind of command. */
 final class PositionMarker {
 
-    /** The keys of these records lie above those of the generations' logs and chains. */
+    /**
+     * The base of the metadata keys for {@link #firstSession}; the group number is added. The keys
+     * of all markers are higher than those used for the generations' logs and chains.
+     */
     private static final int FIRST_SESSION_KEYS = (1 << 30) + (1 << 16);
 
     private static final int FIRST_BLANK_KEYS = (1 << 30) + (2 << 16);
@@ -16,7 +19,7 @@ final class PositionMarker {
     private final Storage storage;
     private final int key;
 
-    /** 0 while there is no record. */
+    /** The stored position; 0 while there is no record. */
     private volatile long position;
 
     private PositionMarker(Storage storage, int key) {
@@ -29,16 +32,16 @@ final class PositionMarker {
     }
 
     /**
-     * From this position on, the state depends on sessions in memory. If such a state survives a
-     * restart, it has lost them, and must not continue.
+     * The marker for the position from which the state depends on sessions that are kept in memory.
+     * A state that restarts at or after this position without its sessions must not continue.
      */
     static PositionMarker firstSession(EngineContext context) {
         return new PositionMarker(context.storage(), FIRST_SESSION_KEYS + context.group());
     }
 
     /**
-     * A blank command shows that all members understand session commands, but leaves no trace in
-     * the state.
+     * The marker for the first {@link SessionCommand.Blank}. That command proves that all members
+     * understand session commands, but does not change the state, so it is recorded here.
      */
     static PositionMarker firstBlank(EngineContext context) {
         return new PositionMarker(context.storage(), FIRST_BLANK_KEYS + context.group());

@@ -23,7 +23,10 @@ final class ReadRetries {
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private record Read(ReadMode mode, long deadlineNanos, CompletableFuture<ReadResult> result) {
-        /** A stale read asks for an answer now, or a refusal. */
+        /**
+         * Whether the read may be retried. A stale read may not: it must be answered or refused at
+         * once.
+         */
         boolean mayWait() {
             return !(mode instanceof ReadMode.Stale);
         }
@@ -39,8 +42,8 @@ final class ReadRetries {
     private volatile @Nullable ConsensusError failure;
 
     /**
-     * @param handsOff whether reads complete on the apply lane, since the engine's threads serve
-     *     other groups too, and a query may be slow
+     * @param handsOff whether to complete reads on the apply lane instead of the engine's thread.
+     *     That thread may serve other groups too, which a slow query would delay
      */
     ReadRetries(
             ConsensusEngine engine,
@@ -85,7 +88,10 @@ final class ReadRetries {
         }
     }
 
-    /** Returns false if the lanes may be closed. */
+    /**
+     * Queues a completion for the apply lane. Returns false, without queuing it, after {@link
+     * #fail}, because the lanes may then be closed.
+     */
     private synchronized boolean handOff(Runnable completion) {
         if (failure != null) {
             return false;
@@ -114,7 +120,10 @@ final class ReadRetries {
                         || error instanceof ConsensusError.Timeout);
     }
 
-    /** Returns false if the read cannot wait any longer. */
+    /**
+     * Queues a read for a retry. Returns false if its deadline has passed, the queue is full, or
+     * {@link #fail} was called.
+     */
     private synchronized boolean postpone(Read read) {
         if (failure != null
                 || waiting.size() >= waitingMax

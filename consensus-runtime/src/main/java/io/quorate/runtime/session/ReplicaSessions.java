@@ -168,7 +168,10 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
         }
     }
 
-    /** The leader cannot send an outcome that exceeds an envelope, so this replica uses its own. */
+    /**
+     * Completes a command with the locally applied outcome if that outcome is too large for an
+     * envelope, because the leader cannot send it then.
+     */
     private void onApplied(long session, long sequence, Bytes outcome) {
         if (!link.fits(outcome) && running != null) {
             lanes.loop(() -> running().submitter.onOutcomes(Run.of(session, sequence, outcome)));

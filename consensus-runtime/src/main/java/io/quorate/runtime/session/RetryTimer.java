@@ -5,10 +5,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When a request is sent again. Requests that were sent together share one instance.
+ * The retry schedule of a request. Requests that were sent together share one instance.
  *
  * @param target the node that got the last attempt; null before the first
- * @param awaitsEngine whether the last attempt went to the local engine, which always answers
+ * @param awaitsEngine whether the last attempt went to the local engine, which always answers, so
+ *     that the attempt needs no timeout
  */
 record RetryTimer(@Nullable NodeId target, boolean awaitsEngine, long dueNanos, int attempts) {
 
@@ -19,7 +20,7 @@ record RetryTimer(@Nullable NodeId target, boolean awaitsEngine, long dueNanos, 
     private static final long AFTER_SILENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final int SILENCE_DOUBLINGS_MAX = 2;
 
-    /** Whether an attempt is due. After a change of leader it is, at once. */
+    /** Whether the next attempt is due. After a change of leader, it is due at once. */
     boolean isDue(NodeId leader, long nowNanos) {
         return !leader.equals(target) || (!awaitsEngine && nowNanos - dueNanos >= 0);
     }

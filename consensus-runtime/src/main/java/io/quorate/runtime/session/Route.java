@@ -19,7 +19,8 @@ final class Route {
     /**
      * What this node knows about the group at one moment.
      *
-     * @param leader the leader; this node if none is known, since its engine then says why
+     * @param leader the leader; this node if none is known, so that the local engine refuses the
+     *     commands with a reason
      * @param timestamp see {@link PeerClocks#timestamp}
      * @param possibleJumpMillis see {@link PeerClocks#possibleJumpMillis}
      * @param failure why the engine has stopped

@@ -72,7 +72,12 @@ sealed interface SessionCommand {
             return key == null ? plain : plain + Long.BYTES + Integer.BYTES + 1 + key.name.size();
         }
 
-        /** The decision that the application sees for that of a call with this key. */
+        /**
+         * Strips the session header from a decided call, leaving the decision that the application
+         * sees.
+         *
+         * @param key the call's idempotency key, which determines the size of the header
+         */
         static Decision unwrap(Decision decision, @Nullable Key key) {
             Bytes call = decision.command();
             return new Decision(
@@ -80,8 +85,9 @@ sealed interface SessionCommand {
         }
 
         /**
-         * Whether a command is a call without a key that has this one's time, session and
-         * acknowledgement, and a sequence number that is higher by {@code distance}.
+         * Whether {@code next} belongs to the same {@link Run} as this call. It must be a call
+         * without a key, with the same time, session and acknowledged number, and with a sequence
+         * number that is higher by {@code distance}.
          */
         boolean isContinuedBy(Bytes next, int distance) {
             return isMarked(next)
@@ -153,7 +159,7 @@ sealed interface SessionCommand {
         };
     }
 
-    /** One of the numbers that follow the kind. */
+    /** Reads the {@code long} with this index among those that follow the kind byte. */
     private static long number(Bytes command, int index) {
         return command.getLong(Long.BYTES + 1 + index * Long.BYTES);
     }
@@ -169,7 +175,10 @@ sealed interface SessionCommand {
                 command.slice(Call.overhead(key), command.size()));
     }
 
-    /** A call stores its acknowledgement as the distance from its sequence number. */
+    /**
+     * Decodes {@link Call#acknowledged}, which is stored as its distance below the call's sequence
+     * number.
+     */
     private static long acknowledgedBy(Bytes call) {
         int end = Call.overhead(null);
         return number(call, 2)

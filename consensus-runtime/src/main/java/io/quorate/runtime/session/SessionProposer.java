@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Proposes session commands to the local engine, for this replica and for peers that forward them.
  *
- * <p>A build without sessions would pass these commands to its state machine as they are. So the
- * group's first one is proposed only once no member may run such a build.
+ * <p>An older build without sessions would pass these commands to its state machine undecoded. So
+ * the group's first session command is proposed only once no member can be running such a build.
  */
 final class SessionProposer {
 
@@ -69,7 +69,8 @@ final class SessionProposer {
         if (isChecked(needsRows)) {
             return engine.proposeAll(commands);
         }
-        // After the read, the local state shows whether the group has a history or sessions.
+        // A linearizable read brings the local state up to date. That state then shows whether the
+        // group has already applied plain commands or opened a session.
         return engine.read(ReadMode.LINEARIZABLE)
                 .thenCompose(
                         read -> {
@@ -86,7 +87,12 @@ final class SessionProposer {
                         });
     }
 
-    /** Whether an earlier command has shown that every member supports this one. */
+    /**
+     * Whether an earlier decided command proves that all members support the next one, so that they
+     * need not be checked.
+     *
+     * @param needsRows whether the next command needs stored sessions, which a no-op does not
+     */
     private boolean isChecked(boolean needsRows) {
         return deduplicator.isInUse() || (!needsRows && clocks.wasBlankDecided());
     }
@@ -103,8 +109,9 @@ final class SessionProposer {
     }
 
     /**
-     * In a group without history, a member that is down is no obstacle: there is nothing to
-     * upgrade, and a majority must be able to begin without it.
+     * Why a member prevents the group's first session command; empty if it does not. A member that
+     * is down is no obstacle in a group that has applied no commands yet: such a group is not being
+     * upgraded from an older build, and a majority must be able to start without that member.
      */
     private Optional<String> obstacleAt(NodeId id, boolean needsRows) {
         if (needsRows && clocks.lacksRows(id)) {

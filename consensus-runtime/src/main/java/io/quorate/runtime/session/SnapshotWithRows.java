@@ -12,8 +12,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * A snapshot that is being read. If its state kept sessions in memory, the mark and the rows
- * precede the application's bytes.
+ * A snapshot that is being read. If its state machine kept sessions in memory, {@link
+ * SessionCommand#MARK} and the {@link SessionRows} precede the application's bytes.
  *
  * @param rows empty if the snapshot has none
  * @param state the application's bytes

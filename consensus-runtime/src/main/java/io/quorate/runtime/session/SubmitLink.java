@@ -52,8 +52,8 @@ final class SubmitLink {
     private final Transport transport;
 
     /**
-     * Each thread that adds a run also flushes its list, so none waits for the burst of another.
-     * Guarded by itself.
+     * The runs that wait to be sent, by destination. Every thread that adds a run also flushes that
+     * destination, so no run has to wait for another thread's burst to end. Guarded by itself.
      */
     private final Map<Destination, List<Run>> unsent = new HashMap<>();
 

@@ -37,15 +37,16 @@ final class Submitter {
     private static final long BUSY_TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     /**
-     * With more pending commands than this, others are likely to follow at once. So the loop lane
-     * sends them together, instead of each caller sending its own.
+     * With more pending commands than this, further commands are likely to follow at once. They are
+     * then left for the loop lane to send as a batch, instead of each caller sending its own.
      */
     private static final int BUSY_PENDING = 16;
 
     private static final long SESSION_TIMEOUT_MILLIS_MIN = TimeUnit.HOURS.toMillis(1);
 
     /**
-     * The session ID in the request for a session, whose sequence number is {@link #openRequest}.
+     * The placeholder session ID in a request to open a session. The sequence number of that
+     * request is {@link #openRequest}.
      */
     private static final long NO_SESSION = 0;
 
@@ -67,7 +68,10 @@ final class Submitter {
     private final ArrayDeque<Submission> queue = new ArrayDeque<>();
     private @Nullable ClientSession session;
 
-    /** Differs between boots, so that a late reply cannot hand this boot the session of another. */
+    /**
+     * The sequence number of the request to open a session. It starts at a random value, so that a
+     * late reply to a request from before a restart is not mistaken for the current reply.
+     */
     private long openRequest;
 
     private RetryTimer openRetry = RetryTimer.UNSENT;
@@ -147,7 +151,10 @@ final class Submitter {
         return () -> lanes.loop(this::flushInBurst);
     }
 
-    /** Within a burst, this thread may also run an idle engine, which saves a hand-off. */
+    /**
+     * Flushes within a {@link Burst}, so that this thread can run the engine's batch itself if the
+     * engine is idle. That saves a hand-off to another thread.
+     */
     private void flushInBurst() {
         Burst.run(this::flush);
     }
@@ -172,7 +179,10 @@ final class Submitter {
         actions.forEach(Runnable::run);
     }
 
-    /** Why a command is refused; null if its memory is reserved. */
+    /**
+     * Checks the limits and reserves memory for a command. Returns the error, or null if the
+     * command is admitted.
+     */
     private @Nullable ConsensusError admit(Bytes command) {
         if (refusal != null) {
             return refusal;
@@ -192,7 +202,8 @@ final class Submitter {
         if (queue.isEmpty() || view.timestamp().isEmpty()) {
             return;
         }
-        // A session that may expire soon is abandoned: its expiry would leave outcomes unknown.
+        // Replace an idle session that may expire soon: if it expired with commands in flight,
+        // their outcomes would be unknown.
         if (session != null
                 && session.isIdle()
                 && session.unconfirmedMillis(view.timestamp().getAsLong())
@@ -320,7 +331,10 @@ final class Submitter {
         release(submission, actions);
     }
 
-    /** Frees a command's share of the limits. An earlier action must complete its future. */
+    /**
+     * Stops counting a command toward the limits. The caller must already have added the action
+     * that completes the command's future.
+     */
     private void release(Submission submission, List<Runnable> actions) {
         pending--;
         memory.remove(submission.command().size());
@@ -373,7 +387,8 @@ final class Submitter {
             isTicking = false;
             scheduleTick();
         }
-        // A caller that blocks within its burst would otherwise wait forever.
+        // Flush here too: a caller that blocks on its result inside a burst never reaches the flush
+        // at the end of that burst, and would wait forever.
         actions.add(this::flush);
         Burst.run(() -> actions.forEach(Runnable::run));
     }

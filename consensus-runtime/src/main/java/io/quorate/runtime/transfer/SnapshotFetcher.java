@@ -37,7 +37,8 @@ public final class SnapshotFetcher {
     /**
      * Starts or resumes a transfer. The first {@link #poll} sends the first request.
      *
-     * @param timer the same for all attempts, so that their timeouts back off
+     * @param timer pass the same timer to every attempt, so that the timeout grows from one attempt
+     *     to the next
      */
     public SnapshotFetcher(
             NodeId peer,
