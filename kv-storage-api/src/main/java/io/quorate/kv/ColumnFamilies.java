@@ -9,7 +9,8 @@ import java.util.regex.Pattern;
 public final class ColumnFamilies {
 
     /**
-     * The maximum length of a name. Names are ASCII, so this is also their maximum size in bytes.
+     * The maximum length of a name, not counting {@link #HIDDEN_PREFIX}. Names are ASCII, so this
+     * is also their maximum size in bytes.
      */
     public static final int NAME_BYTES_MAX = 64;
 

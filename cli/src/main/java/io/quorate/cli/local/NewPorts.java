@@ -19,7 +19,9 @@ public record NewPorts(int client, int peer, int http) {
     private static final int STEP = 10;
     private static final int STEPS_MAX = 100;
 
-    /** The default ports, plus 10, 20 and so on if necessary, so that all nodes get free ports. */
+    /**
+     * The default ports, raised by a multiple of 10 if necessary, so that all nodes get free ports.
+     */
     public static NewPorts free(int nodes) {
         int step = STEP * Math.max(1, (nodes + STEP - 1) / STEP);
         for (int i = 0; i < STEPS_MAX; i++) {

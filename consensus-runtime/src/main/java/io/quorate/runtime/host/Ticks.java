@@ -9,8 +9,8 @@ package io.quorate.runtime.host;
  * promises in ticks.
  *
  * <p>Invariant: after a pause, such as a long garbage collection, a core receives no more ticks at
- * once than it allowed to be postponed. So it does not blame its peers for the time in which it was
- * not running.
+ * once than {@link #sleep} allowed to be postponed. So it does not blame its peers for the time in
+ * which it was not running.
  */
 final class Ticks {
 

@@ -407,7 +407,7 @@ public final class WalStorage implements Storage {
                     } catch (IOException e) {
                         lane.fail("the files of the log cannot be changed: " + e);
                     } catch (RuntimeException | Error e) {
-                        lane.fail("the files of the log has failed: " + e);
+                        lane.fail("the files of the log cannot be changed: " + e);
                         throw e;
                     }
                 });

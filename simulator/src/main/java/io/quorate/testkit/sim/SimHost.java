@@ -181,7 +181,7 @@ public final class SimHost {
         return process.isDead();
     }
 
-    /** Whether some node stays down permanently, because of a damaged disk. */
+    /** Whether some node stays down permanently, because its disk was damaged or replaced. */
     public boolean isAnyNodeLost() {
         return cluster.nodes().stream().anyMatch(SimNode::isLost);
     }

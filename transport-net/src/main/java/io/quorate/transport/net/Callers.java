@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Callers {
 
-    /** One connected node, with a serial executor for the deliveries of each channel. */
+    /** One connected node, with a lock for each channel that serializes its deliveries. */
     private static final class Caller {
         private final InboundLane messages = new InboundLane();
         private final InboundLane bulk = new InboundLane();
