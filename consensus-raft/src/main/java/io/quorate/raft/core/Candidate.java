@@ -97,7 +97,7 @@ final class Candidate implements Role {
             return;
         }
         elapsedTicks++;
-        // In a real election, extend the timeout by the duration of this node's last sync: the
+        // In a real election, extend the timeout by this node's last sync time (capped): the
         // voters must sync their votes before they reply, and their disks are likely as slow.
         if (elapsedTicks >= timeoutTicks + (isPreVote ? 0 : node.syncTicks())) {
             node.campaign(effects);

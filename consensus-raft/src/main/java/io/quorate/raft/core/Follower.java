@@ -120,9 +120,10 @@ final class Follower implements Role {
 
     /**
      * Extends the election timeout after granting a pre-vote, so that the pre-candidate has time to
-     * sync its own vote; the extension is as long as this node's own last sync took. Otherwise all
-     * nodes with slow disks would become candidates of the same term. Only the first pre-vote
-     * extends it, so a pre-candidate that never receives the reply cannot delay this node forever.
+     * sync its own vote; {@link RaftNode#syncTicks} estimates that time from this node's last sync.
+     * Otherwise all nodes with slow disks would become candidates of the same term. Only the first
+     * pre-vote extends it, so a pre-candidate that never receives the reply cannot delay this node
+     * forever.
      */
     void preVoted() {
         if (grantedTicks == 0) {

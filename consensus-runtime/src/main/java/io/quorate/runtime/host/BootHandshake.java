@@ -92,8 +92,9 @@ final class BootHandshake implements PeerGate {
     private long ticks;
 
     /**
-     * The initial number of members. A node with newly created storage may send protocol messages
-     * only after half this many peers have acknowledged its boot.
+     * The initial number of members; after an engine change, of voters only. A node with newly
+     * created storage may send protocol messages only after half this many peers have acknowledged
+     * its boot.
      */
     private int initialSize;
 

@@ -89,8 +89,8 @@ final class GroupSleep<M> implements Sleep, HostedReplica {
     private boolean hasSteppedAsleep;
 
     /**
-     * The members that this leader has asked to sleep. They must be notified when it stops leading;
-     * see {@link GroupHost#releaseFollowers}.
+     * The members that this leader has asked to sleep, and has not released since. They must be
+     * notified when it stops leading; see {@link GroupHost#releaseFollowers}.
      */
     private List<NodeId> followers = List.of();
 

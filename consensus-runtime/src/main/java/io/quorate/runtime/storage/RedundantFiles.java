@@ -22,8 +22,9 @@ import java.util.function.Predicate;
  * commands), and copies of the manifest, the metadata records and the snapshot headers.
  *
  * <p>Invariant: this data is trusted only if the {@link SyncedMark} has a known upper bound, or if
- * the marker is lost and the last batch has an outline. A node that runs with repair disabled lets
- * this data go stale, so it clears the upper bound before it changes anything else.
+ * the marker is lost and the last batch has an outline. Any writer that does not maintain this
+ * data, such as a node with repair disabled, clears the upper bound before it changes anything
+ * else.
  */
 final class RedundantFiles implements Redundancy {
 
