@@ -25,7 +25,10 @@ public interface KvDatabase extends AutoCloseable {
      */
     CompletionStage<Long> execute(KvCommand.Action action, Optional<SessionCall> session);
 
-    /** Like {@link #execute}, but runs a program, and completes with its version and its reply. */
+    /**
+     * Like {@link #execute}, but runs a program, and completes with the version of the command and
+     * the program's reply.
+     */
     default CompletionStage<KvOutcome.Replied> run(
             KvCommand.Run run, Optional<SessionCall> session) {
         return withoutPrograms();

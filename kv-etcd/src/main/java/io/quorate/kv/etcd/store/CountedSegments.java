@@ -16,9 +16,8 @@ import java.util.Optional;
 final class CountedSegments {
 
     /**
-     * Limits the number of short segments (ranges that were counted as a single segment), since
-     * caching them saves little work. There may be at most this many more short segments than long
-     * ones.
+     * Limits the number of short segments (the last segment of each counted range), since caching
+     * them saves little work. There may be at most this many more short segments than long ones.
      */
     private static final int SPARE_SEGMENTS = 64;
 

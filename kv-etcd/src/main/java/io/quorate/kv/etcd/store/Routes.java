@@ -112,7 +112,7 @@ final class Routes {
         return writes.offer(request);
     }
 
-    /** Waits until a deletion that was accepted, but takes several steps, has finished. */
+    /** Waits for the last step of a deletion that has already taken effect. */
     CompletableFuture<Result> awaitDeletion() {
         return writes.submit(new Request.AwaitDeletion());
     }
