@@ -23,9 +23,10 @@ import java.util.stream.Collectors;
  * Compares {@link Combination}s of engine, transport and storage, each as a separate cluster.
  *
  * <p>If the clusters run in this JVM, each combination first runs once to warm the JVM up. Then
- * every round makes two passes over the combinations, the second in reverse order. A pass starts
- * each cluster, warms it up, and measures each workload once. So a lucky start or a slow minute of
- * the machine shows up as variance between starts, and not as a difference between combinations.
+ * every round makes two passes over the combinations, the second in reverse order; a run of a
+ * single round makes only one pass. A pass starts each cluster, warms it up, and measures each
+ * workload once. So a lucky start or a slow minute of the machine shows up as variance between
+ * starts, and not as a difference between combinations.
  */
 public final class ClusterBenchmark {
 

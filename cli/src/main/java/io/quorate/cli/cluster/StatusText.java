@@ -96,8 +96,8 @@ final class StatusText {
     }
 
     /**
-     * Suggests the next command to run; empty if the cluster is healthy, or if all nodes are up and
-     * serve, and {@link #remedies} has advice for the remaining problems.
+     * Suggests the next command to run; empty if the cluster is healthy, or if it serves, all nodes
+     * are up, and {@link #remedies} has advice for the remaining problems.
      *
      * @param canRestart whether {@code quorate up} can restart a node
      * @param isWiped whether a node has lost its data, and so must be replaced

@@ -111,8 +111,8 @@ public final class CommandRunner {
     }
 
     /**
-     * The message of a parse error. For an unexpected argument, it quotes the argument instead of
-     * giving its index, as picocli's own message does.
+     * The message of a parse error. For an unexpected argument, it quotes the argument, whereas
+     * picocli's own message gives its index.
      */
     private static String describe(ParameterException mistake) {
         if (!(mistake instanceof UnmatchedArgumentException unmatched)

@@ -37,7 +37,7 @@ record DiskFullPolicy(Optional<ConsensusError> refusal, Optional<NodeId> success
 
     /**
      * Chooses the policy for the leader {@code self}. Writes continue as long as the voters that
-     * are up and have disk space form a commit quorum.
+     * are up and not known to be full form a commit quorum.
      *
      * @param quorum the rule in the notation of {@link QuorumRule}; a majority if it is unknown
      * @param matched the last position that the log of a voter is known to have
