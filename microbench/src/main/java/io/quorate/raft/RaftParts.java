@@ -7,7 +7,7 @@ import io.quorate.raft.core.RaftConfig;
 import io.quorate.raft.core.RaftCore;
 import io.quorate.raft.core.RaftMessage;
 
-/** The parts of the Raft engine, with its default settings. */
+/** Gives the benchmarks Raft's core factory, codec and tick length, with the default settings. */
 public final class RaftParts {
 
     private RaftParts() {}

@@ -91,7 +91,10 @@ final class StatusRound implements AutoCloseable {
         }
     }
 
-    /** Finds the reason for a failed call. Blocks while it probes the node's port. */
+    /**
+     * Finds out why a call failed, and returns an action that adds this reason to the replies.
+     * Blocks while it probes the node's port.
+     */
     private Consumer<NodeReplies> diagnosed(String endpoint, Throwable failure) {
         String reason = Failure.of(failure).reason(config, endpoint);
         return nodes -> nodes.failures().put(endpoint, reason);

@@ -30,7 +30,7 @@ final class Flights {
     private final FlightQueue open = new FlightQueue();
 
     private final ArrayDeque<OwnVotes> ownVotes = new ArrayDeque<>();
-    private final Map<NodeId, Holes> holes = new TreeMap<>();
+    private final Map<NodeId, MissedProposals> missed = new TreeMap<>();
     private Quorums quorums;
     private long bytes;
 
@@ -49,7 +49,7 @@ final class Flights {
         check(bytes == 0, "proposals in bounds: %d bytes are open at %d", bytes, base);
         quorums = deciding;
         open.startAt(base + 1);
-        holes.clear();
+        missed.clear();
     }
 
     /** The commit position: all slots up to this one are chosen. */
@@ -95,7 +95,7 @@ final class Flights {
         if (bit == 0 || reply.ranges().isEmpty()) {
             return List.of();
         }
-        Holes found = holes.computeIfAbsent(voter, id -> new Holes());
+        MissedProposals found = missed.computeIfAbsent(voter, id -> new MissedProposals());
         found.onAccepted(reply);
         for (long slot = Math.max(open.first(), found.checkedUpTo() + 1);
                 slot < open.end();
@@ -110,7 +110,7 @@ final class Flights {
         return sendAgain(found, seq, now, bytesMax);
     }
 
-    private List<Item> sendAgain(Holes found, long seq, long now, long bytesMax) {
+    private List<Item> sendAgain(MissedProposals found, long seq, long now, long bytesMax) {
         List<Item> items = new ArrayList<>();
         long sum = 0;
         for (long slot : found.due()) {
@@ -132,7 +132,7 @@ final class Flights {
      * to {@code bytesMax}. Records them as resent; the caller must send them.
      */
     Map<NodeId, List<Item>> overdue(Set<NodeId> peers, long now, int timeoutTicks, long bytesMax) {
-        Map<NodeId, List<Item>> holes = new TreeMap<>();
+        Map<NodeId, List<Item>> overdue = new TreeMap<>();
         Map<NodeId, Long> sizes = new TreeMap<>();
         for (long slot = open.first(); slot < open.end(); slot++) {
             Flight flight = open.at(slot);
@@ -142,13 +142,13 @@ final class Flights {
             for (NodeId peer : peers) {
                 long before = sizes.getOrDefault(peer, 0L);
                 if (lacks(peer, flight) && before < bytesMax) {
-                    holes.computeIfAbsent(peer, id -> new ArrayList<>()).add(flight.item);
+                    overdue.computeIfAbsent(peer, id -> new ArrayList<>()).add(flight.item);
                     sizes.put(peer, before + flight.item.value().size());
                     flight.sentAt = now;
                 }
             }
         }
-        return holes;
+        return overdue;
     }
 
     /**

@@ -108,7 +108,7 @@ class PaxosHolesTest {
             accepts(bench, seq + answer, 3);
             sent.addAll(sentTo(bench, N2));
         }
-        assertThat(sent).filteredOn(slot -> slot == 2).hasSize(Holes.TIMES_MAX);
+        assertThat(sent).filteredOn(slot -> slot == 2).hasSize(MissedProposals.TIMES_MAX);
     }
 
     @Test

@@ -7,9 +7,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides to which peers a replica may send. {@link BootHandshake} documents the methods. The
- * default methods allow all peers; they serve a node that has one {@link NodeHandshake} for all its
- * groups.
+ * Decides to which peers a replica may send. {@link BootHandshake} documents the methods. {@link
+ * #OPEN} allows all peers. It is used where a {@link NodeHandshake} already makes this check for
+ * all groups of the node.
  */
 interface PeerGate {
     PeerGate OPEN = new PeerGate() {};

@@ -43,7 +43,9 @@ public interface Disk {
     /** The directory's name for use in messages. */
     String description();
 
-    /** The directory in the file system; empty if other programs cannot open the files. */
+    /**
+     * The directory's path; absent if the files are not in a real file system, as in the simulator.
+     */
     default Optional<Path> location() {
         return Optional.empty();
     }

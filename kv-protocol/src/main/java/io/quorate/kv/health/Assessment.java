@@ -112,8 +112,8 @@ final class Assessment {
     }
 
     /**
-     * The leader's id, or 0. The leader may be unreachable from here, as long as other nodes are
-     * connected to it and follow it.
+     * The leader's id, or 0 if no leader is known. A leader that is unreachable from here still
+     * counts if other nodes are connected to it and follow it.
      */
     private int leader(StatusReply informed, List<NodeVerdict> nodes) {
         if (replies.leading().isPresent()) {

@@ -51,7 +51,7 @@ final class ClientThreads {
         return now;
     }
 
-    /** Releases the threads for a closed connection. */
+    /** Called when a connection closes. Stops the threads if it was the last one. */
     synchronized void release() {
         users--;
         if (users == 0 && running != null) {

@@ -15,7 +15,7 @@ import java.util.TreeMap;
  * still arrive. So a proposal is resent only after the voter has acknowledged a certain number of
  * newer messages, and that number doubles each time a resend turns out to be unnecessary.
  */
-final class Holes {
+final class MissedProposals {
 
     /**
      * The maximum number of times that a slot is resent because the voter has confirmed later
@@ -73,7 +73,8 @@ final class Holes {
     }
 
     /**
-     * The missing slots that are due for a resend, because their last message is {@link #settled}.
+     * The missing slots to resend now: the voter has acknowledged enough newer messages that they
+     * count as lost.
      */
     List<Long> due() {
         List<Long> due = new ArrayList<>();
