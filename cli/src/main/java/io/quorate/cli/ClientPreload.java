@@ -1,5 +1,6 @@
 package io.quorate.cli;
 
+import io.quorate.cli.command.DaemonThreads;
 import io.quorate.kv.protocol.KvProtocol;
 import java.util.Set;
 
@@ -18,11 +19,7 @@ final class ClientPreload {
     }
 
     static void start() {
-        // Avoid DaemonThreads here: loading its thread factory would delay both the main thread and
-        // the preload thread by 10 ms.
-        Thread preload = new Thread(ClientPreload::load, "preload");
-        preload.setDaemon(true);
-        preload.start();
+        DaemonThreads.named("preload").execute(ClientPreload::load);
     }
 
     private static void load() {
