@@ -267,7 +267,13 @@ final class Follower implements Role {
             return;
         }
         forwardedReads.put(id, node.now() + node.config().timing().electionTicksMax());
-        new RaftMessage.ReadIndex(node.term(), node.bootCount(), id).sendTo(leader.get(), effects);
+        RaftMessage request = new RaftMessage.ReadIndex(node.term(), node.bootCount(), id);
+        if (node.terms().isDurable()) {
+            // The request promises nothing about entries, so it need not wait for their sync.
+            effects.send(leader.get(), request);
+        } else {
+            request.sendTo(leader.get(), effects);
+        }
     }
 
     @Override

@@ -275,7 +275,7 @@ public sealed interface RaftMessage {
 
     /**
      * A follower's request for the read index: the index that it must apply before it serves a
-     * read.
+     * read. The follower sends it at once if its term and boot count are durable already.
      *
      * @param bootCount the sender's boot count, which makes {@code id} unique across restarts
      */

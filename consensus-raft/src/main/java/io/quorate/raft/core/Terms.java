@@ -95,7 +95,7 @@ final class Terms {
         written = state;
     }
 
-    /** Whether a crash would preserve the current term and vote. */
+    /** Whether a crash would preserve the current term, vote and boot count. */
     boolean isDurable() {
         return journal.isDurable(changedLsn);
     }

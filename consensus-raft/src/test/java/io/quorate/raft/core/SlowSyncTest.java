@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.raft.core.RaftMessage.AppendEntries;
 import io.quorate.raft.core.RaftMessage.AppendEntriesReply;
+import io.quorate.raft.core.RaftMessage.ReadIndex;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -27,6 +28,11 @@ class SlowSyncTest {
                 .toList();
     }
 
+    private static boolean requestsReadIndexAtOnce(TestNode node) {
+        assertThat(node.forget().read(5).count(ReadIndex.class)).isEqualTo(1);
+        return node.effects.sent.stream().noneMatch(sent -> sent.whenDurable());
+    }
+
     @Test
     void aHeartbeatIsAnsweredAtOnceWithTheDurableEntriesOnly() {
         TestNode node = syncing();
@@ -43,6 +49,21 @@ class SlowSyncTest {
     @Test
     void nothingLeavesInATermThatIsNotDurable() {
         assertThat(confirmedAtOnce(syncing(), append(2, 2, 1, 1))).isEmpty();
+    }
+
+    @Test
+    void aReadDoesNotWaitForTheSyncOfEntries() {
+        assertThat(requestsReadIndexAtOnce(syncing())).isTrue();
+    }
+
+    @Test
+    void aReadWaitsForTheSyncOfTheTerm() {
+        assertThat(requestsReadIndexAtOnce(syncing().receive(2, append(2, 2, 1, 1)))).isFalse();
+    }
+
+    @Test
+    void aReadWaitsForTheSyncOfTheBootCount() {
+        assertThat(requestsReadIndexAtOnce(syncing().booted().receive(2, AFTER_ENTRY_2))).isFalse();
     }
 
     @Test

@@ -93,6 +93,16 @@ final class TestNode {
 
     TestNode restartedWith(
             List<Bytes> records, long firstLsn, Optional<SnapshotInfo> snapshot, long applied) {
+        return booted(records, firstLsn, snapshot, applied).durable();
+    }
+
+    /** The same node after a crash, before the record of its new boot count is durable. */
+    TestNode booted() {
+        return booted(effects.records, 1, Optional.empty(), 0);
+    }
+
+    private TestNode booted(
+            List<Bytes> records, long firstLsn, Optional<SnapshotInfo> snapshot, long applied) {
         TestNode node = new TestNode(config, initial, 8);
         snapshot.ifPresent(node.core::restore);
         for (int i = 0; i < records.size(); i++) {
@@ -104,7 +114,7 @@ final class TestNode {
         }
         node.core.start(applied, node.effects);
         node.core.checkInvariants();
-        return node.durable();
+        return node;
     }
 
     private TestNode step(Input<RaftMessage> input) {
