@@ -5,9 +5,11 @@ import io.quorate.runtime.Invariant;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Iterator;
+import java.util.Queue;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,6 +21,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Invariant: every segment that was written to and not released is listed in the durable
  * manifest.
+ *
+ * <p>The lock is held while a segment is created, which takes as long as many commits. So a commit
+ * takes it only in {@link #next}, and released segments are removed without it.
  */
 final class SegmentFiles implements AutoCloseable {
 
@@ -30,12 +35,17 @@ final class SegmentFiles implements AutoCloseable {
     private final Redundancy redundancy;
     private Manifest manifest;
     private final TreeMap<Long, Segment> inUse = new TreeMap<>();
-    private final ArrayDeque<Segment> spares = new ArrayDeque<>();
+
+    /** Changed under the lock, but also read without it. */
+    private final Queue<Segment> spares = new ConcurrentLinkedQueue<>();
 
     /** The names of released segment files that wait to be reused. */
     private final ArrayDeque<String> retired = new ArrayDeque<>();
 
-    private boolean closed;
+    /** The names of released segment files that wait to be removed. */
+    private final Queue<String> obsolete = new ConcurrentLinkedQueue<>();
+
+    private volatile boolean closed;
 
     /** Whether the last attempt to create a segment met a full disk or an exhausted quota. */
     private volatile boolean lacksSpace;
@@ -182,20 +192,21 @@ final class SegmentFiles implements AutoCloseable {
         return segmentBytes;
     }
 
-    /** Whether a spare segment needs to be created. */
-    synchronized boolean wantsSpare() {
+    /** Whether a spare segment needs to be created. Never blocks. */
+    boolean wantsSpare() {
         return !closed && spares.isEmpty();
     }
 
     /**
-     * Releases all segments before {@code needed}, except the active one.
+     * Releases all segments before {@code needed}, except the active one. Their files stay until
+     * they are reused, or until {@link #removeObsolete} removes them.
      *
      * @param released for each group, the lowest LSN that is still needed; the released segments
      *     hold no record at or above it
      * @throws DiskFullException if the disk is too full for the new manifest; then nothing has
      *     changed
      */
-    synchronized void removeBefore(long needed, SortedMap<Integer, Long> released)
+    synchronized void releaseBefore(long needed, SortedMap<Integer, Long> released)
             throws IOException {
         if (closed || inUse.isEmpty()) {
             return;
@@ -215,16 +226,28 @@ final class SegmentFiles implements AutoCloseable {
             if (retired.size() < RETIRED_MAX && segment.size() == segmentBytes) {
                 retired.add(segment.name());
             } else {
-                disk.remove(segment.name());
+                obsolete.add(segment.name());
             }
         }
     }
 
-    /** Deletes the files that wait to be reused, to free their disk space. */
-    synchronized void removeRetired() throws IOException {
-        while (!closed && !retired.isEmpty()) {
-            disk.remove(retired.remove());
+    /** Makes the files that wait to be reused obsolete, so that their disk space can be freed. */
+    synchronized void discardRetired() {
+        obsolete.addAll(retired);
+        retired.clear();
+    }
+
+    /**
+     * Removes the file of one released segment that will not be reused.
+     *
+     * @return whether more such files are left
+     */
+    boolean removeObsolete() throws IOException {
+        String name = obsolete.poll();
+        if (name != null) {
+            disk.remove(name);
         }
+        return !obsolete.isEmpty();
     }
 
     @Override
@@ -233,8 +256,9 @@ final class SegmentFiles implements AutoCloseable {
             return;
         }
         closed = true;
-        for (String name : retired) {
-            disk.remove(name);
+        discardRetired();
+        while (!obsolete.isEmpty()) {
+            removeObsolete();
         }
         for (Segment segment : inUse.values()) {
             segment.close();

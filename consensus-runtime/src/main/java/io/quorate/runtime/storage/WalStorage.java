@@ -80,6 +80,7 @@ public final class WalStorage implements Storage {
     private volatile boolean reclaimDue;
 
     private final AtomicBoolean isReclaimQueued = new AtomicBoolean();
+    private final AtomicBoolean isPrepareQueued = new AtomicBoolean();
 
     private WalStorage(
             Disk disk,
@@ -96,8 +97,7 @@ public final class WalStorage implements Storage {
         this.groups = opened.groups();
         this.snapshots = opened.snapshots();
         this.filesLane = lanes.files();
-        this.idleWatch =
-                new IdleWatch(lanes.filesLater(), () -> inBackground(files::removeRetired));
+        this.idleWatch = new IdleWatch(lanes.filesLater(), () -> inBackground(this::removeRetired));
         this.recordBytesMax =
                 WalFormat.recordBytesMax(WalStorageProvider.segmentBytes(context.settings()));
         this.lane =
@@ -150,7 +150,7 @@ public final class WalStorage implements Storage {
         try {
             WalFiles.Opened opened = WalFiles.open(disk, context, opening, redundancy);
             WalStorage storage = new WalStorage(disk, context, opened, lanes, opening, onClose);
-            storage.inBackground(storage.files::prepare);
+            storage.prepareSoon();
             return storage;
         } catch (IOException e) {
             throw new ConsensusException(
@@ -304,7 +304,7 @@ public final class WalStorage implements Storage {
     public boolean lacksSpace() {
         boolean lacks = files.lacksSpace();
         if (lacks) {
-            inBackground(files::prepare);
+            prepareSoon();
         }
         return lacks;
     }
@@ -379,7 +379,7 @@ public final class WalStorage implements Storage {
             }
         }
         if (files.wantsSpare()) {
-            inBackground(files::prepare);
+            prepareSoon();
             reclaimDue |= isShared;
         }
         if (reclaimDue || relocation.hasFinishedStep()) {
@@ -411,6 +411,16 @@ public final class WalStorage implements Storage {
                         throw e;
                     }
                 });
+    }
+
+    private void prepareSoon() {
+        if (!isPrepareQueued.getAndSet(true)) {
+            inBackground(
+                    () -> {
+                        isPrepareQueued.set(false);
+                        files.prepare();
+                    });
+        }
     }
 
     void reclaimSoon() {
@@ -458,7 +468,7 @@ public final class WalStorage implements Storage {
             }
         }
         try {
-            ballast.write(() -> files.removeBefore(first, released));
+            ballast.write(() -> files.releaseBefore(first, released));
             idleWatch.begin();
         } catch (DiskFullException e) {
             reclaimDue = true;
@@ -468,6 +478,22 @@ public final class WalStorage implements Storage {
         synchronized (this) {
             gone.forEach(groups::remove);
             destroyed.removeAll(gone);
+        }
+        removeObsolete();
+    }
+
+    private void removeRetired() throws IOException {
+        files.discardRetired();
+        removeObsolete();
+    }
+
+    /**
+     * Removes one file in each task. A snapshot may release gigabytes at once, and the creation of
+     * the next spare segment must not wait until all of them are removed.
+     */
+    private void removeObsolete() throws IOException {
+        if (files.removeObsolete()) {
+            inBackground(this::removeObsolete);
         }
     }
 

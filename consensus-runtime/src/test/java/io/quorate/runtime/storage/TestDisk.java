@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -84,6 +85,9 @@ public final class TestDisk implements Disk {
 
     /** The number of bytes at the end of each write that are silently not written. */
     int leavesOut;
+
+    /** Receives the name of each file before it is removed, or before a rename creates it. */
+    Consumer<String> beforeNameChanges = name -> {};
 
     /** From now on, the power goes before the n-th change, counted from 0. */
     TestDisk dieBefore(int n) {
@@ -255,6 +259,7 @@ public final class TestDisk implements Disk {
 
     @Override
     public void rename(String from, String to) throws IOException {
+        beforeNameChanges.accept(to);
         enter();
         @Nullable Content content = names.remove(from);
         if (content == null) {
@@ -266,6 +271,7 @@ public final class TestDisk implements Disk {
 
     @Override
     public void remove(String name) throws IOException {
+        beforeNameChanges.accept(name);
         enter();
         if (lacksRoomForMetadata) {
             throw new FileSystemException(name, null, "No space left on device");

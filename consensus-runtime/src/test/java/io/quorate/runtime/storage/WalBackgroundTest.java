@@ -1,0 +1,111 @@
+package io.quorate.runtime.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+/** Commits do not wait for the thread that creates and removes the files of segments. */
+class WalBackgroundTest {
+
+    /** Each such record needs a segment of its own. */
+    private static final String LARGE = "x".repeat(10_000);
+
+    private final TestDisk disk = new TestDisk();
+    private final Queue<Runnable> commits = new ArrayDeque<>();
+    private final Queue<Runnable> fileTasks = new ArrayDeque<>();
+    private final WalStorage storage =
+            WalStorage.open(
+                    disk,
+                    WalNode.context(16 << 10),
+                    new WalLanes(
+                            commits::add, task -> {}, Runnable::run, fileTasks::add, task -> {}),
+                    WalNode.INCARNATION,
+                    Redundancy.NONE,
+                    () -> {});
+    private final WalNode.Log log = new WalNode.Log();
+
+    WalBackgroundTest() {
+        log.log = storage.openLog(0, log);
+    }
+
+    private static void run(Queue<Runnable> tasks) {
+        while (!tasks.isEmpty()) {
+            tasks.remove().run();
+        }
+    }
+
+    /** Commits on another thread, which would block on any lock that the caller holds. */
+    private void commit(String record) {
+        long lsn = log.append(record);
+        assertThat(CompletableFuture.runAsync(() -> run(commits)))
+                .succeedsWithin(Duration.ofSeconds(30));
+        assertThat(log.durableLsn()).isEqualTo(lsn);
+    }
+
+    /** Leaves a spare segment, and ten released ones that the file thread has not seen yet. */
+    private void releaseTenSegments() {
+        for (int i = 0; i < 11; i++) {
+            commit(LARGE);
+            run(fileTasks);
+        }
+        log.log.release(log.durableLsn());
+    }
+
+    @Test
+    void aCommitDoesNotWaitWhileTheSpareSegmentIsCreated() {
+        commit(LARGE);
+        disk.beforeNameChanges = name -> commit("small");
+
+        run(fileTasks);
+
+        assertThat(log.durableLsn()).isGreaterThan(1);
+    }
+
+    @Test
+    void aCommitTakesTheSpareSegmentWhileAReleasedOneIsRemoved() {
+        releaseTenSegments();
+        disk.beforeNameChanges =
+                name -> {
+                    if (WalFormat.isSegmentName(name)) {
+                        disk.beforeNameChanges = any -> {};
+                        commit(LARGE);
+                    }
+                };
+
+        run(fileTasks);
+
+        assertThat(log.durableLsn()).isEqualTo(12);
+    }
+
+    @Test
+    void theNextSpareIsCreatedBeforeAllReleasedSegmentsAreRemoved() {
+        releaseTenSegments();
+        commit(LARGE);
+        List<String> before = WalReleaseTest.files(disk);
+        List<String> changed = new ArrayList<>();
+        disk.beforeNameChanges = changed::add;
+
+        run(fileTasks);
+
+        changed.removeIf(name -> !WalFormat.isSegmentName(name));
+        assertThat(changed).filteredOn(before::contains).as("removed").hasSize(8);
+        assertThat(changed.get(1)).as("the new spare").isNotIn(before);
+    }
+
+    @Test
+    void aCloseRemovesTheReleasedSegmentsThatAreLeft() {
+        releaseTenSegments();
+        fileTasks.remove().run();
+        assertThat(WalReleaseTest.files(disk)).hasSize(11);
+
+        storage.close();
+
+        assertThat(WalReleaseTest.files(disk)).isEqualTo(WalReleaseTest.segments(disk)).hasSize(2);
+    }
+}
