@@ -252,9 +252,11 @@ final class Segment implements AutoCloseable {
 
     private static void writeZeros(DiskFile file, long from, long to) throws IOException {
         ByteBuffer zeros = ByteBuffer.allocate((int) Math.min(ZEROS, Math.max(0, to - from)));
+        IncrementalSync sync = new IncrementalSync(file);
         for (long at = from; at < to; at += zeros.limit()) {
             zeros.clear().limit((int) Math.min(zeros.capacity(), to - at));
             file.write(at, zeros);
+            sync.written(zeros.limit());
         }
     }
 

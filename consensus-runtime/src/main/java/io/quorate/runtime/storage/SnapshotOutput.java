@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /** Writes the state of a snapshot to its file, and computes its checksum. */
 final class SnapshotOutput extends OutputStream {
@@ -15,18 +16,13 @@ final class SnapshotOutput extends OutputStream {
     private static final int BUFFER_MIN = 1 << 12;
     private static final int BUFFER_MAX = 1 << 16;
 
-    /**
-     * The file is synced after this many bytes, because a larger sync would delay the log's syncs.
-     */
-    private static final long UNSYNCED_BYTES_MAX = 8 << 20;
-
     private final FileSnapshotStore store;
     private final DiskFile file;
     private final long stateOffset;
     private final CRC32C crc;
     private ByteBuffer buffer = ByteBuffer.allocate(BUFFER_MIN);
     private long written;
-    private long nextSync = Long.MAX_VALUE;
+    private @Nullable IncrementalSync sync;
     private boolean ended;
 
     /**
@@ -50,7 +46,7 @@ final class SnapshotOutput extends OutputStream {
      */
     static SnapshotOutput synced(FileSnapshotStore store, DiskFile file, long stateOffset) {
         SnapshotOutput out = new SnapshotOutput(store, file, stateOffset, 0, new CRC32C());
-        out.nextSync = UNSYNCED_BYTES_MAX;
+        out.sync = new IncrementalSync(file);
         return out;
     }
 
@@ -139,9 +135,8 @@ final class SnapshotOutput extends OutputStream {
                 "the disk left out %d bytes of a snapshot's state",
                 buffer.remaining());
         written += length;
-        if (written >= nextSync) {
-            file.sync();
-            nextSync = written + UNSYNCED_BYTES_MAX;
+        if (sync != null) {
+            sync.written(length);
         }
         buffer.clear();
         ended = false;

@@ -2,6 +2,7 @@ package io.quorate.runtime.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -96,6 +97,18 @@ class WalBackgroundTest {
         changed.removeIf(name -> !WalFormat.isSegmentName(name));
         assertThat(changed).filteredOn(before::contains).as("removed").hasSize(8);
         assertThat(changed.get(1)).as("the new spare").isNotIn(before);
+    }
+
+    @Test
+    void aNewSegmentIsSyncedInSmallSteps() throws IOException {
+        TestDisk small = new TestDisk();
+        TestDisk large = new TestDisk();
+
+        Segment.create(small, WalNode.INCARNATION, 1, 16 << 10).close();
+        Segment.create(large, WalNode.INCARNATION, 1, IncrementalSync.UNSYNCED_BYTES_MAX * 2L)
+                .close();
+
+        assertThat(large.syncs - small.syncs).isEqualTo(2);
     }
 
     @Test

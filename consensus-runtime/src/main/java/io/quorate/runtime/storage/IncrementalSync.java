@@ -1,0 +1,29 @@
+package io.quorate.runtime.storage;
+
+import java.io.IOException;
+
+/**
+ * Syncs a large file while it is being written. A sync of the log waits behind all data that the
+ * disk is writing, so one large sync at the end would delay commits. The caller still performs the
+ * final sync.
+ */
+final class IncrementalSync {
+
+    static final int UNSYNCED_BYTES_MAX = 2 << 20;
+
+    private final DiskFile file;
+    private long unsynced;
+
+    IncrementalSync(DiskFile file) {
+        this.file = file;
+    }
+
+    /** Counts bytes that were written to the file, and syncs it if enough have accumulated. */
+    void written(long bytes) throws IOException {
+        unsynced += bytes;
+        if (unsynced >= UNSYNCED_BYTES_MAX) {
+            file.sync();
+            unsynced = 0;
+        }
+    }
+}
