@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
  * <p>Invariant: every segment that was written to and not released is listed in the durable
  * manifest.
  *
- * <p>The lock is held while a segment is created, which takes as long as many commits. So a commit
- * takes it only in {@link #next}, and released segments are removed without it.
+ * <p>The lock is held while a segment is created, which is much slower than a commit. So a commit
+ * takes it only in {@link #next}, and {@link #removeObsolete} does not take it.
  */
 final class SegmentFiles implements AutoCloseable {
 
