@@ -214,7 +214,7 @@ public final class SharedStorage implements AutoCloseable {
         } catch (IOException e) {
             throw failed("unfinished snapshots cannot be removed", e);
         }
-        wal.reclaimSoon();
+        wal.maintenance().reclaimSoon();
     }
 
     /** The space that the unreleased records of a log take. */

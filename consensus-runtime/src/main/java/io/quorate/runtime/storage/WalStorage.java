@@ -14,15 +14,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * A write-ahead log for all groups of a node, and their snapshots, on a {@link Disk}.
@@ -45,26 +41,16 @@ public final class WalStorage implements Storage {
 
     private final SegmentFiles files;
     private final CommitLane lane;
-    private final Executor filesLane;
+    private final GroupLogs groups;
+    private final LogMaintenance maintenance;
     private final Executor commitAndWait;
     private final boolean isShared;
-    private final Relocation relocation;
-    private final IdleWatch idleWatch;
     private final int recordBytesMax;
     private final Disk disk;
     private final Ballast ballast;
     private final UUID incarnation;
     private final UUID opening;
     private final Runnable onClose;
-
-    /** Guarded by this. */
-    private final TreeMap<Integer, GroupLog> groups;
-
-    /**
-     * The numbers of the destroyed logs. Each is dropped from {@link #groups} once the segments
-     * with its records are removed. Guarded by this.
-     */
-    private final Set<Integer> destroyed = new TreeSet<>();
 
     /** The open logs. Changed under this object's lock. */
     private final Map<Integer, WalLog> open = new ConcurrentHashMap<>();
@@ -73,14 +59,6 @@ public final class WalStorage implements Storage {
     private final TreeMap<Integer, FileSnapshotStore> snapshots;
 
     private boolean closed;
-
-    /**
-     * Whether removing segments must be retried, because the disk was too full for a new manifest.
-     */
-    private volatile boolean reclaimDue;
-
-    private final AtomicBoolean isReclaimQueued = new AtomicBoolean();
-    private final AtomicBoolean isPrepareQueued = new AtomicBoolean();
 
     private WalStorage(
             Disk disk,
@@ -94,10 +72,8 @@ public final class WalStorage implements Storage {
         this.opening = opening;
         this.files = opened.files();
         this.incarnation = files.manifest().identity().incarnation();
-        this.groups = opened.groups();
+        this.groups = new GroupLogs(opened.groups());
         this.snapshots = opened.snapshots();
-        this.filesLane = lanes.files();
-        this.idleWatch = new IdleWatch(lanes.filesLater(), () -> inBackground(this::removeRetired));
         this.recordBytesMax =
                 WalFormat.recordBytesMax(WalStorageProvider.segmentBytes(context.settings()));
         this.lane =
@@ -108,7 +84,7 @@ public final class WalStorage implements Storage {
                         this::afterCommit);
         this.commitAndWait = lanes.commitAndWait();
         this.isShared = files.manifest().isShared();
-        this.relocation = new Relocation(files, lane);
+        this.maintenance = new LogMaintenance(files, groups, lane, ballast, lanes);
         this.onClose = onClose;
     }
 
@@ -150,7 +126,7 @@ public final class WalStorage implements Storage {
         try {
             WalFiles.Opened opened = WalFiles.open(disk, context, opening, redundancy);
             WalStorage storage = new WalStorage(disk, context, opened, lanes, opening, onClose);
-            storage.prepareSoon();
+            storage.maintenance.prepareSoon();
             return storage;
         } catch (IOException e) {
             throw new ConsensusException(
@@ -186,14 +162,14 @@ public final class WalStorage implements Storage {
         } catch (IOException e) {
             throw failed("the log of group " + group + " cannot be opened", e);
         }
-        GroupLog records = groups.computeIfAbsent(group, key -> new GroupLog(key, 1));
+        GroupLog records = groups.getOrCreate(group);
         WalLog log =
                 new WalLog(
                         records,
                         lane,
                         listener,
                         recordBytesMax,
-                        this::reclaimSoon,
+                        maintenance::reclaimSoon,
                         () -> closeLog(records));
         open.put(group, log);
         return log;
@@ -231,21 +207,18 @@ public final class WalStorage implements Storage {
 
     /** Releases all records of a closed log of a shared storage, and removes its snapshots. */
     void destroy(int group) throws IOException {
-        GroupLog records;
+        Optional<GroupLog> records;
         FileSnapshotStore store;
         synchronized (this) {
             Invariant.check(
                     isShared && !open.containsKey(group),
                     "log %d is destroyed while it is in use",
                     group);
-            records = groups.get(group);
+            records = groups.destroy(group);
             store = snapshots.remove(group);
-            if (records != null) {
-                destroyed.add(group);
-            }
         }
-        if (records != null && records.release(records.durableLsn() + 1)) {
-            reclaimSoon();
+        if (records.isPresent() && records.get().release(records.get().durableLsn() + 1)) {
+            maintenance.reclaimSoon();
         }
         if (store != null) {
             store.destroy();
@@ -254,13 +227,17 @@ public final class WalStorage implements Storage {
 
     /** The numbers of all logs that have records or snapshots, released or not. */
     synchronized SortedSet<Integer> logNumbers() {
-        SortedSet<Integer> numbers = new TreeSet<>(groups.keySet());
+        SortedSet<Integer> numbers = groups.numbers();
         numbers.addAll(snapshots.keySet());
         return numbers;
     }
 
     CommitLane lane() {
         return lane;
+    }
+
+    LogMaintenance maintenance() {
+        return maintenance;
     }
 
     SegmentFiles files() {
@@ -304,7 +281,7 @@ public final class WalStorage implements Storage {
     public boolean lacksSpace() {
         boolean lacks = files.lacksSpace();
         if (lacks) {
-            prepareSoon();
+            maintenance.prepareSoon();
         }
         return lacks;
     }
@@ -342,8 +319,8 @@ public final class WalStorage implements Storage {
         return files.manifest();
     }
 
-    synchronized Optional<GroupLog> records(int group) {
-        return Optional.ofNullable(groups.get(group));
+    Optional<GroupLog> records(int group) {
+        return groups.find(group);
     }
 
     synchronized List<FileSnapshotStore> snapshotStores() {
@@ -369,7 +346,6 @@ public final class WalStorage implements Storage {
     }
 
     private void afterCommit() {
-        idleWatch.onCommit();
         RuntimeException thrown = null;
         for (WalLog log : logsToNotify()) {
             try {
@@ -378,122 +354,9 @@ public final class WalStorage implements Storage {
                 thrown = e;
             }
         }
-        if (files.wantsSpare()) {
-            prepareSoon();
-            reclaimDue |= isShared;
-        }
-        if (reclaimDue || relocation.hasFinishedStep()) {
-            reclaimDue = false;
-            reclaimSoon();
-        }
+        maintenance.afterCommit();
         if (thrown != null) {
             throw thrown;
-        }
-    }
-
-    /** File maintenance that no append waits for. */
-    private interface FileTask {
-        void run() throws IOException;
-    }
-
-    private void inBackground(FileTask task) {
-        filesLane.execute(
-                () -> {
-                    if (lane.failure() != null) {
-                        return;
-                    }
-                    try {
-                        task.run();
-                    } catch (IOException e) {
-                        lane.fail("the files of the log cannot be changed: " + e);
-                    } catch (RuntimeException | Error e) {
-                        lane.fail("the files of the log cannot be changed: " + e);
-                        throw e;
-                    }
-                });
-    }
-
-    private void prepareSoon() {
-        if (!isPrepareQueued.getAndSet(true)) {
-            inBackground(
-                    () -> {
-                        isPrepareQueued.set(false);
-                        files.prepare();
-                    });
-        }
-    }
-
-    void reclaimSoon() {
-        if (!isReclaimQueued.getAndSet(true)) {
-            inBackground(this::reclaim);
-        }
-    }
-
-    /** Removes segments that no group needs. */
-    private void reclaim() throws IOException {
-        isReclaimQueued.set(false);
-        // Read the active segment before looking at the logs. A log that is empty or not yet
-        // created at that point can only write to this segment or a later one.
-        long needed = files.range().active();
-        List<GroupLog> logs;
-        Set<Integer> gone;
-        synchronized (this) {
-            logs = new ArrayList<>(groups.values());
-            gone = new TreeSet<>(destroyed);
-        }
-        for (GroupLog log : logs) {
-            if (gone.contains(log.group())) {
-                // Release again: the log's last records may still have been waiting for disk space
-                // when it was destroyed.
-                log.release(log.durableLsn() + 1);
-            }
-            needed = Math.min(needed, log.oldestSegment());
-        }
-        if (needed > files.range().first()) {
-            removeBefore(needed, logs, gone);
-        }
-        if (isShared && relocation.step(logs)) {
-            reclaimSoon();
-        }
-    }
-
-    private void removeBefore(long first, List<GroupLog> logs, Set<Integer> gone)
-            throws IOException {
-        // Read each log's first LSN only now, after the first needed segment was chosen. That
-        // guarantees that the removed segments hold no record at or above these LSNs.
-        SortedMap<Integer, Long> released = new TreeMap<>();
-        for (GroupLog log : logs) {
-            if (!gone.contains(log.group()) || !log.endsBefore(first)) {
-                released.put(log.group(), log.firstLsn());
-            }
-        }
-        try {
-            ballast.write(() -> files.releaseBefore(first, released));
-            idleWatch.begin();
-        } catch (DiskFullException e) {
-            reclaimDue = true;
-            return;
-        }
-        gone.removeAll(released.keySet());
-        synchronized (this) {
-            gone.forEach(groups::remove);
-            destroyed.removeAll(gone);
-        }
-        removeObsolete();
-    }
-
-    private void removeRetired() throws IOException {
-        files.discardRetired();
-        removeObsolete();
-    }
-
-    /**
-     * Removes one file in each task. A snapshot may release gigabytes at once, and the creation of
-     * the next spare segment must not wait until all of them are removed.
-     */
-    private void removeObsolete() throws IOException {
-        if (files.removeObsolete()) {
-            inBackground(this::removeObsolete);
         }
     }
 

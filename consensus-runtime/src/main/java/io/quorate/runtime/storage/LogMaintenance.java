@@ -1,0 +1,160 @@
+package io.quorate.runtime.storage;
+
+import java.io.IOException;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * The background work of a {@link WalStorage}: it creates the spare segment, and reclaims the
+ * segments that no group needs. Any thread may request the work, which runs on the {@link
+ * WalLanes#files} executor. An error in it fails the log.
+ */
+final class LogMaintenance {
+
+    private final SegmentFiles files;
+    private final GroupLogs groups;
+    private final CommitLane lane;
+    private final Ballast ballast;
+    private final Executor filesLane;
+    private final boolean isShared;
+    private final Relocation relocation;
+    private final IdleWatch idleWatch;
+    private final AtomicBoolean isPrepareQueued = new AtomicBoolean();
+    private final AtomicBoolean isReclaimQueued = new AtomicBoolean();
+
+    /**
+     * Whether removing segments must be retried, because the disk was too full for a new manifest.
+     */
+    private volatile boolean reclaimDue;
+
+    private interface FileTask {
+        void run() throws IOException;
+    }
+
+    LogMaintenance(
+            SegmentFiles files,
+            GroupLogs groups,
+            CommitLane lane,
+            Ballast ballast,
+            WalLanes lanes) {
+        this.files = files;
+        this.groups = groups;
+        this.lane = lane;
+        this.ballast = ballast;
+        this.filesLane = lanes.files();
+        this.isShared = files.manifest().isShared();
+        this.relocation = new Relocation(files, lane);
+        this.idleWatch = new IdleWatch(lanes.filesLater(), () -> inBackground(this::removeRetired));
+    }
+
+    /** Queues the work that a commit has made due. Never blocks. */
+    void afterCommit() {
+        idleWatch.onCommit();
+        if (files.wantsSpare()) {
+            prepareSoon();
+            reclaimDue |= isShared;
+        }
+        if (reclaimDue || relocation.hasFinishedStep()) {
+            reclaimDue = false;
+            reclaimSoon();
+        }
+    }
+
+    /** Queues the creation of a spare segment. */
+    void prepareSoon() {
+        if (!isPrepareQueued.getAndSet(true)) {
+            inBackground(
+                    () -> {
+                        isPrepareQueued.set(false);
+                        files.prepare();
+                    });
+        }
+    }
+
+    /** Queues the removal of the segments that no group needs. */
+    void reclaimSoon() {
+        if (!isReclaimQueued.getAndSet(true)) {
+            inBackground(this::reclaim);
+        }
+    }
+
+    private void reclaim() throws IOException {
+        isReclaimQueued.set(false);
+        // Read the active segment before looking at the logs. A log that is empty or not yet
+        // created at that point can only write to this segment or a later one.
+        long needed = files.range().active();
+        GroupLogs.Listing listing = groups.list();
+        for (GroupLog log : listing.logs()) {
+            if (listing.isDestroyed(log)) {
+                // Release again: the log's last records may still have been waiting for disk space
+                // when it was destroyed.
+                log.release(log.durableLsn() + 1);
+            }
+            needed = Math.min(needed, log.oldestSegment());
+        }
+        if (needed > files.range().first()) {
+            removeBefore(needed, listing);
+        }
+        if (isShared && relocation.step(listing.logs())) {
+            reclaimSoon();
+        }
+    }
+
+    private void removeBefore(long first, GroupLogs.Listing listing) throws IOException {
+        // Read each log's first LSN only now, after the first needed segment was chosen. That
+        // guarantees that the removed segments hold no record at or above these LSNs.
+        SortedMap<Integer, Long> released = new TreeMap<>();
+        for (GroupLog log : listing.logs()) {
+            if (!listing.isDestroyed(log) || !log.endsBefore(first)) {
+                released.put(log.group(), log.firstLsn());
+            }
+        }
+        try {
+            ballast.write(() -> files.releaseBefore(first, released));
+            idleWatch.begin();
+        } catch (DiskFullException e) {
+            reclaimDue = true;
+            return;
+        }
+        for (int group : listing.destroyed()) {
+            if (!released.containsKey(group)) {
+                groups.drop(group);
+            }
+        }
+        removeObsolete();
+    }
+
+    private void removeRetired() throws IOException {
+        files.discardRetired();
+        removeObsolete();
+    }
+
+    /**
+     * Removes one file in each task. A snapshot may release gigabytes at once, and the creation of
+     * the next spare segment must not wait until all of them are removed.
+     */
+    private void removeObsolete() throws IOException {
+        if (files.removeObsolete()) {
+            inBackground(this::removeObsolete);
+        }
+    }
+
+    private void inBackground(FileTask task) {
+        filesLane.execute(
+                () -> {
+                    if (lane.failure() != null) {
+                        return;
+                    }
+                    try {
+                        task.run();
+                    } catch (IOException e) {
+                        lane.fail("the files of the log cannot be changed: " + e);
+                    } catch (RuntimeException | Error e) {
+                        lane.fail("the files of the log cannot be changed: " + e);
+                        throw e;
+                    }
+                });
+    }
+}
