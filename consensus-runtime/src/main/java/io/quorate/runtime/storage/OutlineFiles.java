@@ -32,6 +32,10 @@ final class OutlineFiles {
 
     private final Disk disk;
     private final TreeSet<Long> unsynced = new TreeSet<>();
+
+    /** Keeps a file from being removed while a reader opens it. Appends never take this lock. */
+    private final Object removalLock = new Object();
+
     private @Nullable DiskFile file;
     private long openSegment;
     private long size;
@@ -71,8 +75,10 @@ final class OutlineFiles {
         }
     }
 
-    private synchronized @Nullable DiskFile openIfExists(long segment) throws IOException {
-        return disk.exists(name(segment)) ? disk.open(name(segment), false) : null;
+    private @Nullable DiskFile openIfExists(long segment) throws IOException {
+        synchronized (removalLock) {
+            return disk.exists(name(segment)) ? disk.open(name(segment), false) : null;
+        }
     }
 
     /**
@@ -132,9 +138,9 @@ final class OutlineFiles {
 
     /**
      * Removes a file whose sync failed on a full disk. A later sync would not write the lost bytes,
-     * so {@link LogScrub} must recreate the file.
+     * so {@link LogScrub} must recreate the file. Blocks appends, which may still go to this file.
      */
-    private void removeUnsyncable(long segment) throws IOException {
+    private synchronized void removeUnsyncable(long segment) throws IOException {
         try {
             remove(segment);
         } catch (FileSystemException e) {
@@ -148,9 +154,12 @@ final class OutlineFiles {
         return segments;
     }
 
-    synchronized void remove(long segment) throws IOException {
+    /** Removes the file of a segment that is no longer written to, without blocking appends. */
+    void remove(long segment) throws IOException {
         closeFile();
-        disk.remove(name(segment));
+        synchronized (removalLock) {
+            disk.remove(name(segment));
+        }
     }
 
     /** Closes the current file. The next append reopens it, or recreates it if it was lost. */

@@ -42,13 +42,17 @@ final class SegmentFiles implements AutoCloseable {
     /** The names of released segment files that wait to be reused. */
     private final ArrayDeque<String> retired = new ArrayDeque<>();
 
-    /** The names of released segment files that wait to be removed. */
-    private final Queue<String> obsolete = new ConcurrentLinkedQueue<>();
+    /** The pending removals of released segments and of their redundant data. */
+    private final Queue<Removal> obsolete = new ConcurrentLinkedQueue<>();
 
     private volatile boolean closed;
 
     /** Whether the last attempt to create a segment met a full disk or an exhausted quota. */
     private volatile boolean lacksSpace;
+
+    private interface Removal {
+        void run() throws IOException;
+    }
 
     SegmentFiles(Disk disk, long segmentBytes, Manifest manifest, Redundancy redundancy) {
         this.redundancy = redundancy;
@@ -222,30 +226,34 @@ final class SegmentFiles implements AutoCloseable {
             dead.remove();
             segment.close();
             checkReleased(segment.name());
-            redundancy.released(segment.number());
+            obsolete.add(() -> redundancy.released(segment.number()));
             if (retired.size() < RETIRED_MAX && segment.size() == segmentBytes) {
                 retired.add(segment.name());
             } else {
-                obsolete.add(segment.name());
+                removeLater(segment.name());
             }
         }
     }
 
     /** Makes the files that wait to be reused obsolete, so that their disk space can be freed. */
     synchronized void discardRetired() {
-        obsolete.addAll(retired);
+        retired.forEach(this::removeLater);
         retired.clear();
     }
 
+    private void removeLater(String name) {
+        obsolete.add(() -> disk.remove(name));
+    }
+
     /**
-     * Removes the file of one released segment that will not be reused.
+     * Removes one file that a release has made obsolete.
      *
      * @return whether more such files are left
      */
     boolean removeObsolete() throws IOException {
-        String name = obsolete.poll();
-        if (name != null) {
-            disk.remove(name);
+        Removal removal = obsolete.poll();
+        if (removal != null) {
+            removal.run();
         }
         return !obsolete.isEmpty();
     }

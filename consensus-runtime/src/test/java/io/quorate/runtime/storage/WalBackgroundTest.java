@@ -8,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -27,7 +28,7 @@ class WalBackgroundTest {
                     new WalLanes(
                             commits::add, task -> {}, Runnable::run, fileTasks::add, task -> {}),
                     WalNode.INCARNATION,
-                    Redundancy.NONE,
+                    new RedundantFiles(disk, (owner, notes) -> new TreeMap<>(), repaired -> {}),
                     () -> {});
     private final WalNode.Log log = new WalNode.Log();
 
@@ -85,6 +86,23 @@ class WalBackgroundTest {
     }
 
     @Test
+    void aCommitTakesTheSpareSegmentWhileAnOutlineFileIsRemoved() throws IOException {
+        releaseTenSegments();
+        disk.beforeNameChanges =
+                name -> {
+                    if (OutlineFiles.isName(name)) {
+                        disk.beforeNameChanges = any -> {};
+                        commit(LARGE);
+                    }
+                };
+
+        run(fileTasks);
+
+        assertThat(log.durableLsn()).isEqualTo(12);
+        assertThat(disk.list()).filteredOn(OutlineFiles::isName).hasSize(2);
+    }
+
+    @Test
     void theNextSpareIsCreatedBeforeAllReleasedSegmentsAreRemoved() {
         releaseTenSegments();
         commit(LARGE);
@@ -96,7 +114,7 @@ class WalBackgroundTest {
 
         changed.removeIf(name -> !WalFormat.isSegmentName(name));
         assertThat(changed).filteredOn(before::contains).as("removed").hasSize(8);
-        assertThat(changed.get(1)).as("the new spare").isNotIn(before);
+        assertThat(changed.get(0)).as("the new spare").isNotIn(before);
     }
 
     @Test
@@ -115,7 +133,7 @@ class WalBackgroundTest {
     void aCloseRemovesTheReleasedSegmentsThatAreLeft() {
         releaseTenSegments();
         fileTasks.remove().run();
-        assertThat(WalReleaseTest.files(disk)).hasSize(11);
+        assertThat(WalReleaseTest.files(disk)).hasSize(12);
 
         storage.close();
 
