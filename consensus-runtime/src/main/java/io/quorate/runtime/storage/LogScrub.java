@@ -5,6 +5,7 @@ import io.quorate.api.ConsensusException;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -34,9 +35,10 @@ final class LogScrub {
     long step() throws IOException {
         Manifest listed = manifest.get();
         checkNames(listed);
-        Map.Entry<Long, Long> next = redundancy.ends().higherEntry(last);
+        NavigableMap<Long, Long> ends = redundancy.ends().tailMap(listed.firstSegment(), true);
+        Map.Entry<Long, Long> next = ends.higherEntry(last);
         if (next == null || next.getValue() == WalFormat.FIRST_BATCH) {
-            next = redundancy.ends().firstEntry();
+            next = ends.firstEntry();
         }
         if (next == null) {
             return 0;

@@ -154,9 +154,13 @@ final class OutlineFiles {
         return segments;
     }
 
-    /** Removes the file of a segment that is no longer written to, without blocking appends. */
+    /** Removes a segment's file. The deletion itself does not hold the lock that appends take. */
     void remove(long segment) throws IOException {
-        closeFile();
+        synchronized (this) {
+            if (openSegment == segment) {
+                closeFile();
+            }
+        }
         synchronized (removalLock) {
             disk.remove(name(segment));
         }

@@ -52,7 +52,9 @@ interface Redundancy {
     /** Called when the current batch is durable. */
     default void synced(Segment segment, long number, long at, long end) throws IOException {}
 
-    /** Called when the manifest no longer lists a segment. */
+    /**
+     * Called some time after the manifest has stopped listing a segment; at the latest at close.
+     */
     default void released(long segment) throws IOException {}
 
     /** Called before another snapshot becomes current. */

@@ -21,6 +21,8 @@ class WalBackgroundTest {
     private final TestDisk disk = new TestDisk();
     private final Queue<Runnable> commits = new ArrayDeque<>();
     private final Queue<Runnable> fileTasks = new ArrayDeque<>();
+    private final RedundantFiles redundancy =
+            new RedundantFiles(disk, (owner, notes) -> new TreeMap<>(), repaired -> {});
     private final WalStorage storage =
             WalStorage.open(
                     disk,
@@ -28,7 +30,7 @@ class WalBackgroundTest {
                     new WalLanes(
                             commits::add, task -> {}, Runnable::run, fileTasks::add, task -> {}),
                     WalNode.INCARNATION,
-                    new RedundantFiles(disk, (owner, notes) -> new TreeMap<>(), repaired -> {}),
+                    redundancy,
                     () -> {});
     private final WalNode.Log log = new WalNode.Log();
 
@@ -86,7 +88,7 @@ class WalBackgroundTest {
     }
 
     @Test
-    void aCommitTakesTheSpareSegmentWhileAnOutlineFileIsRemoved() throws IOException {
+    void aCommitTakesTheSpareSegmentWhileAnOutlineFileIsRemoved() {
         releaseTenSegments();
         disk.beforeNameChanges =
                 name -> {
@@ -133,10 +135,25 @@ class WalBackgroundTest {
     void aCloseRemovesTheReleasedSegmentsThatAreLeft() {
         releaseTenSegments();
         fileTasks.remove().run();
+        assertThat(WalReleaseTest.segments(disk)).hasSize(2);
         assertThat(WalReleaseTest.files(disk)).hasSize(12);
 
         storage.close();
 
         assertThat(WalReleaseTest.files(disk)).isEqualTo(WalReleaseTest.segments(disk)).hasSize(2);
+        assertThat(disk.list()).filteredOn(OutlineFiles::isName).hasSize(1);
+    }
+
+    @Test
+    void theScrubSkipsReleasedSegmentsThatAreNotRemovedYet() throws IOException {
+        releaseTenSegments();
+        commit("small");
+        fileTasks.remove().run();
+
+        long checked = new LogScrub(disk, storage::manifest, redundancy).step();
+
+        assertThat(checked)
+                .isEqualTo(redundancy.ends().get(11L))
+                .isGreaterThan(redundancy.ends().get(10L));
     }
 }
