@@ -42,7 +42,10 @@ final class ChangeRequests {
     /** The change whose precheck is in progress. */
     private @Nullable Precheck precheck;
 
-    /** The changes whose {@link Seal.Close} is decided, by the position of that seal. */
+    /**
+     * The pending engine changes whose {@link Seal.Close} command is decided, by that command's log
+     * position.
+     */
     private final TreeMap<Long, CompletableFuture<Generation>> decided = new TreeMap<>();
 
     /** The change whose {@link Seal.Close} is proposed but not yet decided. */

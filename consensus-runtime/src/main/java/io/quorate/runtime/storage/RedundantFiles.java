@@ -40,7 +40,10 @@ final class RedundantFiles implements Redundancy {
     private final OutlineFiles outlines;
     private final OutlineFormat.Writer batch = new OutlineFormat.Writer();
 
-    /** The end offset of the last batch in each segment, by segment number. */
+    /**
+     * The end offset of the last batch in each segment, by segment number. May still include
+     * released segments.
+     */
     private final NavigableMap<Long, Long> ends = new ConcurrentSkipListMap<>();
 
     /**
@@ -147,9 +150,10 @@ final class RedundantFiles implements Redundancy {
     }
 
     /**
-     * Writes the missing outlines of the batches before offset {@code limit}.
+     * Writes the outlines (the records without their commands) of each batch that starts before
+     * offset {@code limit} and has none yet. Stops at an incomplete batch.
      *
-     * @return the end offset of the last batch
+     * @return the offset at which the scan stopped
      */
     long complete(Segment segment, long limit) throws IOException {
         Map<Long, OutlineFormat.Batch> known =

@@ -15,8 +15,8 @@ import java.nio.ByteBuffer;
 record Meta(long oldest, long nowMillis, boolean hasPrograms, boolean isUpgraded) {
 
     /**
-     * The base value of the first byte, to which the flags below are added. A build refuses stores,
-     * snapshots and backups with a flag that it does not know.
+     * The first byte of the encoded metadata is this value plus the flags below. A release rejects
+     * any store, snapshot or backup that has a flag it does not know.
      */
     private static final int FORMAT = 1;
 

@@ -110,8 +110,8 @@ final class Window {
     }
 
     /**
-     * Returns a window without the segments that end at or below a version. The newest such segment
-     * is kept, for readers that have just opened a view of the store.
+     * Of the segments that end at or below {@code version}, the returned window keeps only the
+     * newest. A reader that has just opened a view of the store may still need that one.
      */
     Window dropThrough(long version) {
         Invariant.check(

@@ -101,7 +101,7 @@ public record NodeConfig(
         return engines.getOrDefault(name, Map.of());
     }
 
-    /** The settings given to a part. */
+    /** The settings of the configured engine, transport, log storage or store. */
     public Map<String, String> settingsOf(Part part) {
         return settings.getOrDefault(part, Map.of());
     }

@@ -22,7 +22,7 @@ record SavedToml(String text, TomlParseResult parsed) {
     /** The character that decoding substitutes for invalid UTF-8. */
     private static final String UNKNOWN = "\uFFFD";
 
-    /** A larger file is no config, and would take much memory. */
+    /** A larger file is unlikely to be a config, and would use too much memory. */
     private static final int BYTES_MAX = 2 << 20;
 
     static SavedToml read(Path file) throws IOException {

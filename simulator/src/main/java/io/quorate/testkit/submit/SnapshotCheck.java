@@ -28,9 +28,10 @@ final class SnapshotCheck<S extends StateMachine> implements AutoCloseable {
     }
 
     /**
-     * Runs a change between capturing a snapshot and writing it, as a replica may.
+     * Checks that a snapshot restores the state at the time of its capture, even if {@code change}
+     * modifies the state machine before the snapshot is written. This can happen on a replica.
      *
-     * @return the result of the change
+     * @return the result of {@code change}
      */
     <T> T around(S machine, Supplier<T> change) {
         StateFields before = subject.stateOf(machine);
