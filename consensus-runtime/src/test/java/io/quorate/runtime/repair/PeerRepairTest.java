@@ -63,6 +63,18 @@ class PeerRepairTest {
         assertThat(searches).filteredOn(search -> !search.runs().isEmpty()).hasSize(5);
     }
 
+    @Test
+    void onlyASnapshotThatCoversTheMissingCommandIsFetched() throws IOException {
+        rig.commandPosition = 5;
+        rig.repair(SELF, PEER);
+
+        rig.deliver(offer(4, 1));
+        assertThat(rig.sent).noneMatch(RepairMessage.Fetch.class::isInstance);
+
+        rig.deliver(offer(5, 1));
+        assertThat(rig.sent).contains(new RepairMessage.Fetch(0, 5, 0));
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aSnapshotIsServedUnlessItsStateIsBeingReplaced(boolean isReplaced) throws IOException {
@@ -121,13 +133,7 @@ class PeerRepairTest {
     void aFormatThatIgnoresTheSnapshotStopsTheRepairInsteadOfFetchingForever() throws IOException {
         CompletableFuture<Optional<String>> outcome = rig.repair(SELF, PEER);
 
-        rig.deliver(
-                new RepairMessage.Found(
-                        0,
-                        0,
-                        0,
-                        Optional.of(new SnapshotInfo(1, Bytes.EMPTY, 0, 0)),
-                        new TreeMap<>()));
+        rig.deliver(offer(1, 0));
 
         assertBroken(outcome, "its new snapshot at position 1 covers");
     }
@@ -149,6 +155,11 @@ class PeerRepairTest {
             }
         }
         return searches;
+    }
+
+    private static RepairMessage offer(long position, long size) {
+        SnapshotInfo snapshot = new SnapshotInfo(position, Bytes.EMPTY, size, 0);
+        return new RepairMessage.Found(0, 0, 0, Optional.of(snapshot), new TreeMap<>());
     }
 
     private static RepairMessage found(Map<CommandId, Bytes> commands) {

@@ -66,6 +66,9 @@ final class RepairRig implements Transport {
     /** Whether the format is faulty, and drops the commands that are put into a record. */
     boolean dropsCommands;
 
+    /** The log position that the format reports for the only command. */
+    long commandPosition = 1;
+
     private final LogFormats formats = (owner, notes) -> new TreeMap<>(Map.of(0, new OneCommand()));
     private EnvelopeListener listener = (channel, envelope) -> {};
 
@@ -109,7 +112,7 @@ final class RepairRig implements Transport {
     private final class OneCommand implements LogFormat {
         @Override
         public Bytes substitute(Bytes record, Substitution substitution) {
-            Bytes command = substitution.of(1, 1, record.slice(1, record.size()));
+            Bytes command = substitution.of(commandPosition, 1, record.slice(1, record.size()));
             return record.slice(0, 1).concat(dropsCommands ? Bytes.EMPTY : command);
         }
 
