@@ -16,8 +16,11 @@ class RepairMistakesTest {
 
     private static final int WORLDS = Integer.getInteger("quorate.planted.worlds", 40);
 
-    /** The search for a mistake ends with the first world that shows it. */
-    private static final int WORLDS_FOR_A_MISTAKE = 1_000;
+    /**
+     * The search for a mistake ends with the first world that shows it. The rarest mistake can take
+     * more than a thousand worlds, and any change to the schedule moves its seeds.
+     */
+    private static final int WORLDS_FOR_A_MISTAKE = 10_000;
 
     private static final String STORAGE =
             "consensus-runtime/src/main/java/io/quorate/runtime/storage/";

@@ -114,7 +114,6 @@ class RespWorldsTest {
 
         assertThat(reports.stream().flatMap(report -> report.failure().stream())).isEmpty();
         assertThat(commands).isGreaterThan(WORLDS * 100L);
-        assertThat(reports).anyMatch(report -> report.levels() >= 3);
         assertThat(
                         List.of(
                                 Metric.CRASHES,
@@ -122,6 +121,19 @@ class RespWorldsTest {
                                 Metric.PARTITIONS,
                                 Metric.SNAPSHOTS_INSTALLED))
                 .allMatch(metric -> stats.get(metric) > 0);
+    }
+
+    /** About one world in twenty ends with so deep a tree, so this test searches for one. */
+    @ParameterizedTest
+    @ValueSource(strings = {"raft", "paxos"})
+    void aTreeOfThreeLevelsIsThatOfTheModel(String engine) {
+        Optional<RespWorlds.Report> first =
+                LongStream.rangeClosed(1, WORLDS_FOR_A_MISTAKE)
+                        .mapToObj(seed -> RespWorlds.run(engine, seed))
+                        .filter(report -> report.levels() >= 3 || report.failure().isPresent())
+                        .findFirst();
+
+        assertThat(first).hasValueSatisfying(report -> assertThat(report.failure()).isEmpty());
     }
 
     @Test
