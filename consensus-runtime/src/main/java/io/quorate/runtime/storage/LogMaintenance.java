@@ -29,10 +29,6 @@ final class LogMaintenance {
      */
     private volatile boolean reclaimDue;
 
-    private interface FileTask {
-        void run() throws IOException;
-    }
-
     LogMaintenance(
             SegmentFiles files,
             GroupLogs groups,
@@ -49,7 +45,7 @@ final class LogMaintenance {
         this.idleWatch = new IdleWatch(lanes.filesLater(), () -> inBackground(this::removeRetired));
     }
 
-    /** Queues the work that a commit has made due. Never blocks. */
+    /** Queues the work that a commit has made due. Does not wait for any file. */
     void afterCommit() {
         idleWatch.onCommit();
         if (files.wantsSpare()) {
@@ -64,24 +60,15 @@ final class LogMaintenance {
 
     /** Queues the creation of a spare segment. */
     void prepareSoon() {
-        if (!isPrepareQueued.getAndSet(true)) {
-            inBackground(
-                    () -> {
-                        isPrepareQueued.set(false);
-                        files.prepare();
-                    });
-        }
+        queueOnce(isPrepareQueued, files::prepare);
     }
 
     /** Queues the removal of the segments that no group needs. */
     void reclaimSoon() {
-        if (!isReclaimQueued.getAndSet(true)) {
-            inBackground(this::reclaim);
-        }
+        queueOnce(isReclaimQueued, this::reclaim);
     }
 
     private void reclaim() throws IOException {
-        isReclaimQueued.set(false);
         // Read the active segment before looking at the logs. A log that is empty or not yet
         // created at that point can only write to this segment or a later one.
         long needed = files.range().active();
@@ -95,14 +82,14 @@ final class LogMaintenance {
             needed = Math.min(needed, log.oldestSegment());
         }
         if (needed > files.range().first()) {
-            removeBefore(needed, listing);
+            releaseBefore(needed, listing);
         }
         if (isShared && relocation.step(listing.logs())) {
             reclaimSoon();
         }
     }
 
-    private void removeBefore(long first, GroupLogs.Listing listing) throws IOException {
+    private void releaseBefore(long first, GroupLogs.Listing listing) throws IOException {
         // Read each log's first LSN only now, after the first needed segment was chosen. That
         // guarantees that the removed segments hold no record at or above these LSNs.
         SortedMap<Integer, Long> released = new TreeMap<>();
@@ -138,6 +125,17 @@ final class LogMaintenance {
     private void removeObsolete() throws IOException {
         if (files.removeObsolete()) {
             inBackground(this::removeObsolete);
+        }
+    }
+
+    /** Queues a task unless it is queued already. A request while it runs queues it again. */
+    private void queueOnce(AtomicBoolean isQueued, FileTask task) {
+        if (!isQueued.getAndSet(true)) {
+            inBackground(
+                    () -> {
+                        isQueued.set(false);
+                        task.run();
+                    });
         }
     }
 

@@ -43,16 +43,12 @@ final class SegmentFiles implements AutoCloseable {
     private final ArrayDeque<String> retired = new ArrayDeque<>();
 
     /** The pending removals of released segments and of their redundant data. */
-    private final Queue<Removal> obsolete = new ConcurrentLinkedQueue<>();
+    private final Queue<FileTask> obsolete = new ConcurrentLinkedQueue<>();
 
     private volatile boolean closed;
 
     /** Whether the last attempt to create a segment met a full disk or an exhausted quota. */
     private volatile boolean lacksSpace;
-
-    private interface Removal {
-        void run() throws IOException;
-    }
 
     SegmentFiles(Disk disk, long segmentBytes, Manifest manifest, Redundancy redundancy) {
         this.redundancy = redundancy;
@@ -251,7 +247,7 @@ final class SegmentFiles implements AutoCloseable {
      * @return whether more such files are left
      */
     boolean removeObsolete() throws IOException {
-        Removal removal = obsolete.poll();
+        FileTask removal = obsolete.poll();
         if (removal != null) {
             removal.run();
         }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 /** Commits do not wait for the thread that creates and removes the files of segments. */
@@ -61,6 +62,17 @@ class WalBackgroundTest {
         log.log.release(log.durableLsn());
     }
 
+    /** Commits a large record while the first matching file is being removed or renamed. */
+    private void commitDuringFirstChangeOf(Predicate<String> matches) {
+        disk.beforeNameChanges =
+                name -> {
+                    if (matches.test(name)) {
+                        disk.beforeNameChanges = any -> {};
+                        commit(LARGE);
+                    }
+                };
+    }
+
     @Test
     void aCommitDoesNotWaitWhileTheSpareSegmentIsCreated() {
         commit(LARGE);
@@ -74,13 +86,7 @@ class WalBackgroundTest {
     @Test
     void aCommitTakesTheSpareSegmentWhileAReleasedOneIsRemoved() {
         releaseTenSegments();
-        disk.beforeNameChanges =
-                name -> {
-                    if (WalFormat.isSegmentName(name)) {
-                        disk.beforeNameChanges = any -> {};
-                        commit(LARGE);
-                    }
-                };
+        commitDuringFirstChangeOf(WalFormat::isSegmentName);
 
         run(fileTasks);
 
@@ -90,13 +96,7 @@ class WalBackgroundTest {
     @Test
     void aCommitTakesTheSpareSegmentWhileAnOutlineFileIsRemoved() {
         releaseTenSegments();
-        disk.beforeNameChanges =
-                name -> {
-                    if (OutlineFiles.isName(name)) {
-                        disk.beforeNameChanges = any -> {};
-                        commit(LARGE);
-                    }
-                };
+        commitDuringFirstChangeOf(OutlineFiles::isName);
 
         run(fileTasks);
 
