@@ -72,6 +72,17 @@ class FileSnapshotStoreTest {
     }
 
     @Test
+    void aLargeSnapshotIsSyncedInSmallSteps() throws IOException {
+        TestDisk small = new TestDisk();
+        TestDisk large = new TestDisk();
+
+        publish(open(small), 1, state(1, 100));
+        publish(open(large), 1, state(1, 2 * IncrementalSync.UNSYNCED_BYTES_MAX));
+
+        assertThat(large.syncs - small.syncs).isEqualTo(2);
+    }
+
+    @Test
     void aHeldSnapshotOutlivesItsReplacementUntilItIsClosed() throws IOException {
         TestDisk disk = new TestDisk();
         SnapshotStore store = open(disk);

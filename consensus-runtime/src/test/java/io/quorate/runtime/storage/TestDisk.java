@@ -89,6 +89,11 @@ public final class TestDisk implements Disk {
     /** Receives the name of each file before it is removed, or before a rename creates it. */
     Consumer<String> beforeNameChanges = name -> {};
 
+    Runnable beforeOpen = () -> {};
+
+    /** Runs before the directory is synced. */
+    Runnable beforeSync = () -> {};
+
     /** From now on, the power goes before the n-th change, counted from 0. */
     TestDisk dieBefore(int n) {
         operations = 0;
@@ -236,6 +241,7 @@ public final class TestDisk implements Disk {
 
     @Override
     public DiskFile open(String name, boolean create) throws IOException {
+        beforeOpen.run();
         if (lacksDescriptors) {
             throw new FileSystemException(name, null, "Too many open files");
         }
@@ -282,6 +288,7 @@ public final class TestDisk implements Disk {
 
     @Override
     public void sync() throws IOException {
+        beforeSync.run();
         enterWrite();
         durableNames = new TreeMap<>(names);
         unsyncedNames.clear();
