@@ -5,10 +5,10 @@ import io.quorate.api.EngineProvider;
 import io.quorate.api.HostPort;
 import io.quorate.api.NodeId;
 import io.quorate.api.Provider;
-import io.quorate.api.Providers;
 import io.quorate.api.Setting;
 import io.quorate.api.SettingProblem;
 import io.quorate.api.Settings;
+import io.quorate.api.StorageProvider;
 import io.quorate.api.TransportProvider;
 import io.quorate.kv.KvCommandCodec;
 import io.quorate.kv.KvStoreProvider;
@@ -148,9 +148,7 @@ public final class ConfigReader {
                 members.checkVoters(origin(ConfigSchema.MODE), this::hasData, warnings);
             }
             for (Part part : standalone ? List.of(Part.STORE) : List.of(Part.values())) {
-                part.providers()
-                        .find(text(part.key()))
-                        .ifPresent(provider -> checkSettings(part, provider, members));
+                chosen(part).ifPresent(provider -> checkSettings(part, provider, members));
             }
             schema.protocols.forEach(this::checkSettings);
             if (mistakes.isEmpty()) {
@@ -244,7 +242,7 @@ public final class ConfigReader {
 
         private void checkName(Part part) {
             String name = text(part.key());
-            List<String> known = part.providers().names();
+            List<String> known = schema.providers(part).names();
             if (!known.contains(name)) {
                 mistake(
                         part.key(),
@@ -309,13 +307,13 @@ public final class ConfigReader {
         /** Returns the mistake that the chosen transport finds in an address, if there is one. */
         private Function<String, Optional<String>> addressProblem() {
             Optional<TransportProvider> chosen =
-                    Providers.transports().find(text(ConfigSchema.TRANSPORT));
+                    chosen(Part.TRANSPORT).map(TransportProvider.class::cast);
             return address -> chosen.flatMap(transport -> transport.addressProblem(address));
         }
 
         private void checkStandalone() {
             String store = text(ConfigSchema.STORE);
-            if (!storeSurvives(store, true)) {
+            if (!storeSurvives(true)) {
                 warnings.add(
                         "store '" + store + "' forgets everything when a standalone node stops");
             }
@@ -329,11 +327,11 @@ public final class ConfigReader {
             String storage = text(ConfigSchema.STORAGE);
             String store = text(ConfigSchema.STORE);
             boolean logIsLost =
-                    Providers.storages()
-                            .find(storage)
+                    chosen(Part.STORAGE)
+                            .map(StorageProvider.class::cast)
                             .map(provider -> !provider.survivesProcess())
                             .orElse(false);
-            if (logIsLost && storeSurvives(store, false)) {
+            if (logIsLost && storeSurvives(false)) {
                 warnings.add(
                         "storage '"
                                 + storage
@@ -344,9 +342,14 @@ public final class ConfigReader {
             }
         }
 
-        private static boolean storeSurvives(String store, boolean ifUnknown) {
-            return KvStoreProvider.all()
-                    .find(store)
+        /** The provider that the config selects for a part; empty if its name is unknown. */
+        private Optional<? extends Provider> chosen(Part part) {
+            return schema.providers(part).find(text(part.key()));
+        }
+
+        private boolean storeSurvives(boolean ifUnknown) {
+            return chosen(Part.STORE)
+                    .map(KvStoreProvider.class::cast)
                     .map(KvStoreProvider::survivesProcess)
                     .orElse(ifUnknown);
         }

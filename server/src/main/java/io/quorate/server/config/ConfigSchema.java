@@ -3,6 +3,7 @@ package io.quorate.server.config;
 import io.quorate.api.EngineLimits;
 import io.quorate.api.NodeId;
 import io.quorate.api.Provider;
+import io.quorate.api.Providers;
 import io.quorate.api.Setting;
 import io.quorate.api.Settings;
 import io.quorate.kv.KvLimits;
@@ -11,6 +12,7 @@ import io.quorate.server.access.AdminAccess;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -74,6 +76,8 @@ final class ConfigSchema {
     /** The client protocols that have their own keys. */
     final List<KvFrontEndProvider> protocols = ClientProtocols.further();
 
+    private final Map<Part, Providers<? extends Provider>> providers = new EnumMap<>(Part.class);
+
     private final Map<String, Setting> members = new LinkedHashMap<>();
     private final Map<String, Setting> settings = new TreeMap<>();
 
@@ -104,10 +108,15 @@ final class ConfigSchema {
             }
         }
         for (Part part : Part.values()) {
-            for (Provider provider : part.providers().all()) {
+            for (Provider provider : providers(part).all()) {
                 addProvider(part, provider);
             }
         }
+    }
+
+    /** All providers of a part. They are cached, since {@link Part#providers} searches all jars. */
+    Providers<? extends Provider> providers(Part part) {
+        return providers.computeIfAbsent(part, Part::providers);
     }
 
     private static List<Setting> consensusSettings() {

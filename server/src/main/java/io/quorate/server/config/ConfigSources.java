@@ -56,7 +56,8 @@ final class ConfigSources {
         this.schema = schema;
         this.protocol = protocol;
         this.aliases =
-                new ConfigAliases(schema.settings().keySet(), Part.TRANSPORT.providers().names());
+                new ConfigAliases(
+                        schema.settings().keySet(), schema.providers(Part.TRANSPORT).names());
     }
 
     void readFile(Path file) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Finds the settings that differ from their defaults, but have no effect because of other settings.
@@ -58,7 +59,7 @@ final class IgnoredSettings {
 
     private void reportOtherProviders(Part part) {
         String chosen = text(part.key());
-        for (Provider other : part.providers().all()) {
+        for (Provider other : schema.providers(part).all()) {
             if (!other.name().equals(chosen)) {
                 report(
                         "while the %s is '%s'"
@@ -81,7 +82,9 @@ final class IgnoredSettings {
 
     private boolean listensAtOwnAddress(Config.MemberConfig member) {
         return (!member.httpAddress().isEmpty() && text(ConfigSchema.HTTP_LISTEN).isEmpty())
-                || KvFrontEndProvider.all().names().stream()
+                || Stream.concat(
+                                Stream.of(ClientProtocols.MAIN),
+                                schema.protocols.stream().map(Provider::name))
                         .filter(protocol -> !member.clientAddress(protocol).isEmpty())
                         .anyMatch(protocol -> text(ClientProtocols.listenKey(protocol)).isEmpty());
     }
