@@ -1,6 +1,7 @@
 package io.quorate.cli;
 
 import io.quorate.cli.command.DaemonThreads;
+import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvProtocol;
 import java.util.Set;
 
@@ -25,5 +26,7 @@ final class ClientPreload {
     private static void load() {
         // This only loads the classes: a connection opens no socket until its first call.
         KvProtocol.named(KvProtocol.DEFAULT).connect("localhost:1").close();
+        // This initializes the message classes.
+        KvMethod.all();
     }
 }

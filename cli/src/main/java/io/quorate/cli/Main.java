@@ -111,9 +111,9 @@ public final class Main extends BaseCommand implements Subcommands.Group {
 
     /** Runs the command, and returns its exit code. */
     public static int run(PrintWriter out, PrintWriter err, String... args) {
-
+        List<String> words = List.of(args);
         CommandLine one = new CommandLine(new Main());
-        if (Subcommands.addNamed(one, List.of(args))) {
+        if (words.equals(List.of("--version")) || Subcommands.addNamed(one, words)) {
             one.setCommandName(TypedName.get());
             CommandRunner.prepareToRun(one, out, err);
             String[] marked = OptionLikeKeys.marked(one, args);
